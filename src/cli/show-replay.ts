@@ -1,5 +1,5 @@
 import { noEvents } from '../../conformance/checker/traces/judgement.ts'
-import { listed } from '../core/lists.ts'
+import { counted, listed } from '../core/lists.ts'
 import { diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
 import { draw, viewerParts } from '../explore-runner/reports.ts'
@@ -114,8 +114,8 @@ function judgementText({ history, from }: Account, verdicts: readonly Verdict[],
   )
   const properties = new Set(verdicts.flatMap(one => one.properties)).size
   const gaps = history.all('gap').filter(one => one.until >= from).length
-  const missing = gaps > 0 ? `; the traces have ${gaps} gap${gaps > 1 ? 's' : ''}` : ''
-  return `All ${count(events)} recorded steps of ${listed(traced, 7)} follow the specs, and ${properties} ${properties === 1 ? 'property' : 'properties'} held${missing}.`
+  const missing = gaps > 0 ? `; the traces have ${counted(gaps, 'gap')}` : ''
+  return `All ${count(events)} recorded steps of ${listed(traced, 7)} follow the specs, and ${counted(properties, 'property', 'properties')} held${missing}.`
 }
 
 function rejectedOf(history: History, verdict: Verdict | undefined): Rejected | undefined {

@@ -10,9 +10,25 @@ export function groupedBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<
 
 /** `a, b and c`. A list of more than `most` items ends in `and N more`. */
 export function listed(items: readonly (number | string)[], most = Number.POSITIVE_INFINITY): string {
-  const [shown, last] =
-    items.length > most
-      ? [items.slice(0, most - 1), `${items.length - most + 1} more`]
-      : [items.slice(0, -1), items.at(-1)]
-  return shown.length === 0 ? `${last ?? ''}` : `${shown.join(', ')} and ${last}`
+  return joinedBy('and', items.length > most ? [...items.slice(0, most - 1), `${items.length - most + 1} more`] : items)
+}
+
+/** `a, b or c`. */
+export function alternatives(items: readonly string[]): string {
+  return joinedBy('or', items)
+}
+
+/** `Intl.ListFormat` would load its tables, which slows the start of a command. */
+function joinedBy(conjunction: string, items: readonly (number | string)[]): string {
+  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`
+}
+
+/** The form of a noun for this count. */
+export function plural(count: number, one: string, many = `${one}s`): string {
+  return count === 1 ? one : many
+}
+
+/** `1 node`, `2 nodes`. */
+export function counted(count: number, one: string, many?: string): string {
+  return `${count} ${plural(count, one, many)}`
 }

@@ -1,9 +1,8 @@
 import { match } from 'ts-pattern'
-import { count } from '../report/check-text.ts'
+import { count, countOf } from '../report/check-text.ts'
 import type { Extent, Row } from './rows.ts'
 
 const quoted = (all: readonly string[]): string => all.map(one => `\`${one.replaceAll('`', "'")}\``).join(', ')
-const counted = (n: number, one: string, many = `${one}s`): string => `${count(n)} ${n === 1 ? one : many}`
 
 const columns = {
   Machine: row => row.name,
@@ -36,7 +35,7 @@ function guaranteesText(rows: readonly Row[]): string {
   const lines = rows.flatMap(row => {
     if (!row.guarantee) return []
     const searches = row.guarantee.searches.map(
-      one => `${counted(one.nodes, 'node')}, ${one.faults} (${quoted([one.model])})`,
+      one => `${countOf(one.nodes, 'node')}, ${one.faults} (${quoted([one.model])})`,
     )
     return [lineOf([row.name, row.guarantee.text, searches.join('; ') || 'no search', caughtText(row)])]
   })
@@ -53,7 +52,7 @@ function claimsText(rows: readonly Row[]): string {
     if (!guarantee) return []
     const searches = guarantee.searches.map(
       one =>
-        `${quoted([one.model])}: ${counted(one.nodes, 'node')}, ${one.faults}${one.races ? `; ${one.races}` : ''}.`,
+        `${quoted([one.model])}: ${countOf(one.nodes, 'node')}, ${one.faults}${one.races ? `; ${one.races}` : ''}.`,
     )
     return [lineOf([name, guarantee.text, searches.join(' ') || 'no search'])]
   })
@@ -72,7 +71,7 @@ function tableText(rows: readonly Row[], wanted: readonly (keyof typeof columns)
 }
 
 function sizeText({ states, nodes }: Extent): string {
-  return `${counted(states, 'state')}, ${counted(nodes, 'node')}`
+  return `${countOf(states, 'state')}, ${countOf(nodes, 'node')}`
 }
 
 /** The details that a page about bounds leaves to the command's own output. */
@@ -83,9 +82,9 @@ function detailsText(row: Row, omitted: readonly string[]): string {
   const extentText = (one?: Extent): string =>
     one ? `\`${one.model}\` has ${[sizeText(one), ...one.bounds].join(', ')}` : ''
   const passing = [
-    counted(checks.searches, 'exhaustive search', 'exhaustive searches'),
-    counted(checks.walks, 'seeded walk'),
-    counted(checks.scenarios, 'scenario'),
+    countOf(checks.searches, 'exhaustive search', 'exhaustive searches'),
+    countOf(checks.walks, 'seeded walk'),
+    countOf(checks.scenarios, 'scenario'),
   ]
   const equivalent = mutation?.equivalent ? `, not counting ${mutation.equivalent} marked as equivalent` : ''
   const time = mutation?.maxSeconds ? `, with ${mutation.maxSeconds} CPU seconds each` : ''
@@ -94,9 +93,9 @@ function detailsText(row: Row, omitted: readonly string[]): string {
     ['Machines', quoted(row.machines.filter(one => one !== row.name))],
     ['In no search that holds', quoted(row.unsearched)],
     ['Without a violation', passing.join(', ')],
-    ['With the deployed settings', row.asDeployed === undefined ? '' : counted(row.asDeployed, 'search', 'searches')],
+    ['With the deployed settings', row.asDeployed === undefined ? '' : countOf(row.asDeployed, 'search', 'searches')],
     ['Operands of `and` and `or` both ways', shareText(row.operands, row.uncoveredOperands)],
-    ['Left out for their cost', checks.deferred > 0 ? counted(checks.deferred, 'model') : ''],
+    ['Left out for their cost', checks.deferred > 0 ? countOf(checks.deferred, 'model') : ''],
     ['Safety', quoted(row.safety)],
     ['Safety in walks only', quoted(row.safetyInWalks)],
     ['Liveness', quoted(row.liveness)],

@@ -1,3 +1,4 @@
+import { counted } from '../core/lists.ts'
 import type { TModel } from '../lang/typed.ts'
 import { count } from '../report/check-text.ts'
 
@@ -21,9 +22,9 @@ export function announce(
     ...(unknown > 0 ? [`${unknown} of unknown size`] : []),
     ...(violated > 0 ? [`${violated} meant to be violated`] : []),
   ]
-  const plural = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
+
   const sizes = notes.length > 0 ? ` (${notes.join(', ')})` : ''
-  write(`muster: checking ${plural(models.length, 'model')}${sizes} and ${plural(scenarios, 'scenario')}\n`)
+  write(`muster: checking ${counted(models.length, 'model')}${sizes} and ${counted(scenarios, 'scenario')}\n`)
   const begun = clock()
   let last = begun
   return next => {

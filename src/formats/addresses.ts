@@ -21,10 +21,9 @@ export function addressOf(text: string): { readonly ip: string } | { readonly na
 }
 
 /** Parses one to four numbers, of which the last fills the remaining bytes. A leading 0 means octal. */
-function parseInetAton(text: string): string | undefined {
+export function parseInetAton(text: string): string | undefined {
   const parts = text.split('.')
-  if (parts.length > 4 || !parts.every(part => /^(0x[0-9a-f]{1,8}|0[0-7]{0,11}|[1-9][0-9]{0,9})$/i.test(part)))
-    return undefined
+  if (parts.length > 4 || !parts.every(part => /^(0x[0-9a-f]+|0[0-7]*|[1-9]\d*)$/i.test(part))) return undefined
   const numbers = parts.map(part => (/^0[0-7]/.test(part) ? Number.parseInt(part, 8) : Number(part)))
   const last = numbers.pop() as number
   if (numbers.some(one => one > 255) || last >= 256 ** (4 - numbers.length)) return undefined

@@ -1,5 +1,5 @@
 /* The events of an incident, each as a part of a sentence. */
-import { groupedBy, listed } from '../core/lists.ts'
+import { groupedBy, listed, plural } from '../core/lists.ts'
 import { codes } from '../runtime/resources/agents/operation.ts'
 import type { Clause } from './clause.ts'
 import type { Entry, Key } from './entries.ts'
@@ -128,7 +128,7 @@ export function adoptionsOf(history: History, incident: Incident): Clause[] {
       entry,
       moment: momentOf(history, entry),
       isReaction: true,
-      text: `${history.nameOf(parent)} adopted the satellite${names.length > 1 ? 's' : ''} ${listed(names, 3).replaceAll('satellite ', '')}`,
+      text: `${history.nameOf(parent)} adopted the ${plural(names.length, 'satellite')} ${listed(names, 3).replaceAll('satellite ', '')}`,
     }
   })
 }

@@ -1,3 +1,4 @@
+import { alternatives } from '../core/lists.ts'
 import type { Token } from './token.ts'
 
 /** The part of nearley's Earley columns that is read here. */
@@ -96,7 +97,7 @@ function phrase(found: readonly string[]): string {
   if (hits >= 4) words.unshift('an operator')
   const shown = words.length > maxAlternatives ? [...words.slice(0, maxAlternatives - 1), 'something else'] : words
   if (shown.length === 0) return 'nothing more'
-  return shown.length === 1 ? (shown[0] as string) : `${shown.slice(0, -1).join(', ')} or ${shown.at(-1)}`
+  return alternatives(shown)
 }
 
 /** Sorts descriptions before quoted tokens. */

@@ -1,5 +1,5 @@
 import { departuresOf } from '../core/deployed.ts'
-import { listed } from '../core/lists.ts'
+import { counted, listed, plural } from '../core/lists.ts'
 import type { Node } from '../core/stack.ts'
 import type { Growth } from '../explore/results/growth.ts'
 import type { Finding, Report, Undecided } from '../explore/results/report.ts'
@@ -61,7 +61,7 @@ export function growthText({ what, measure, reached }: Growth): string {
 }
 
 function whenText({ length, path, leadIn = [] }: Finding): string {
-  const after = `after ${length} step${length === 1 ? '' : 's'}`
+  const after = `after ${counted(length, 'step')}`
   if (length > 0) return after
   if (path.length > 0) return 'in an initial state'
   return leadIn.length > 1 ? 'before `begins` is reached' : 'before the first step'
@@ -113,6 +113,11 @@ export function wrapped(text: string, indent: number): string[] {
 }
 
 export { listed }
+
+/** `1 state`, `1,200 states`. */
+export function countOf(n: number, one: string, many?: string): string {
+  return `${count(n)} ${plural(n, one, many)}`
+}
 
 export function count(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',') // toLocaleString loads tables for 15 ms

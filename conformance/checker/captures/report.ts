@@ -1,11 +1,12 @@
 import pc from 'picocolors'
+import { counted } from '../../../src/core/lists.ts'
 import type { CaptureJudgement } from './check.ts'
 import { reportKnet } from './knet/report.ts'
 
 /** Formats the verdict on one capture as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {
   const { file, datagrams, nodes, laws: monitor, notes, addresses } = one
-  const extent = `${datagrams} datagrams of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
+  const extent = `${datagrams} datagrams of ${counted(nodes.length, 'node')}`
   const lines: string[] = []
   switch (one.judgement) {
     case 'accepted':

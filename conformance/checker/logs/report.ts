@@ -1,11 +1,12 @@
 import pc from 'picocolors'
+import { counted } from '../../../src/core/lists.ts'
 import { plain } from '../../../src/report/escape.ts'
 import type { LogJudgement, LogPlace } from './check.ts'
 
 /** Formats the result of a log check as the command prints it. */
 export function reportLogs(one: LogJudgement): string {
   const { judged, lines: read, nodes, laws: monitor, notes } = one
-  const extent = `${judged} line${judged === 1 ? '' : 's'} of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
+  const extent = `${counted(judged, 'line')} of ${counted(nodes.length, 'node')}`
   const lines: string[] = []
   switch (one.judgement) {
     case 'accepted':

@@ -1,13 +1,14 @@
 import pc from 'picocolors'
+import { counted } from '../../../src/core/lists.ts'
 import type { Judgement, Rejection } from './judgement.ts'
-import { plural, runtimeLines, specialLines, timeText } from './runtime/report.ts'
+import { runtimeLines, specialLines, timeText } from './runtime/report.ts'
 import { rules } from './runtime/rules.ts'
 
 /** Formats a verdict as the command prints it. */
 export function report(judgement: Judgement): string {
   const { events, nodes, lives, crashes, unverified, properties, notes, outcomes = [] } = judgement
   const lines: string[] = []
-  const extent = `${plural(events, 'event')} of ${plural(nodes.length, 'node')} with ${plural(lives, 'process start')}, ${plural(crashes, 'crash').replace('crashs', 'crashes')}`
+  const extent = `${counted(events, 'event')} of ${counted(nodes.length, 'node')} with ${counted(lives, 'process start')}, ${counted(crashes, 'crash', 'crashes')}`
   switch (judgement.judgement) {
     case 'accepted':
       lines.push(
@@ -26,7 +27,7 @@ export function report(judgement: Judgement): string {
   if (properties.length > 0) lines.push(`  checked against: ${properties.join(', ')}`)
   lines.push(...ofModel(judgement))
   lines.push(...runtimeLines(judgement))
-  if (unverified > 0) lines.push(`  ${plural(unverified, 'message')} came from nodes without a trace of that time`)
+  if (unverified > 0) lines.push(`  ${counted(unverified, 'message')} came from nodes without a trace of that time`)
   const { unobserved = [], limits = [], warnings = [] } = judgement
   const isOwn = (note: string): boolean => !limits.includes(note) && !warnings.some(one => one.note === note)
   for (const note of [...notes, ...unobserved].filter(isOwn)) lines.push(`  not checked: ${note}`)

@@ -1,5 +1,6 @@
+import { plural } from '../../core/lists.ts'
 import { ink as terminal } from '../../explore-runner/explore-models.ts'
-import { type Colours, count, wrapped } from '../../report/check-text.ts'
+import { type Colours, countOf, wrapped } from '../../report/check-text.ts'
 import { assumptionText, guessedRoles } from './assumptions.ts'
 import type { CibCheck, Explored } from './check.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'
@@ -58,7 +59,7 @@ export function cibText(
     ...(rest ?? []),
     ...(assumptions > 0
       ? [
-          `  assumed: no constraints, and defaults for what is not shown; --json has ${counted(assumptions, 'assumption')}`,
+          `  assumed: no constraints, and defaults for what is not shown; --json has ${countOf(assumptions, 'assumption')}`,
         ]
       : []),
     ...outdated.map(one => `  ${one}`),
@@ -72,13 +73,9 @@ export function earlyText(file: string, overview: Overview, ink: Colours = termi
   return `${[`${ink.bold(file)}  ${ink.dim('placement and node losses; the verdict follows')}`, ...lines].join('\n')}\n`
 }
 
-function counted(n: number, what: string): string {
-  return `${count(n)} ${what}${n === 1 ? '' : 's'}`
-}
-
 function extentText({ overview: { nodes, resources }, searched, distinct, reduced }: Explored): string {
-  const size = `${counted(nodes.length, 'node')}, ${counted(Object.keys(resources).length, 'resource')}`
-  return `${size}; up to ${counted(searched, 'fault')}, ${counted(distinct, 'state')}${reduced ? ' (reduced)' : ''}`
+  const size = `${countOf(nodes.length, 'node')}, ${countOf(Object.keys(resources).length, 'resource')}`
+  return `${size}; up to ${countOf(searched, 'fault')}, ${countOf(distinct, 'state')}${reduced ? ' (reduced)' : ''}`
 }
 
 function overviewText(overview: Overview): readonly string[] {
@@ -150,7 +147,7 @@ function findingText(
 ) {
   const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
   const numbers = `${lines.slice(0, maxShown.lines).join(', ')}${lines.length > maxShown.lines ? ', …' : ''}`
-  const at = lines.length === 0 ? '' : ` (line${lines.length > 1 ? 's' : ''} ${numbers})`
+  const at = lines.length === 0 ? '' : ` (${plural(lines.length, 'line')} ${numbers})`
   return [
     ...wrapped(`  ${shown} ${property}${at}: ${meaning}`, 4),
     ...schedule.flatMap((text, i) => wrapped(`    ${i + 1}. ${text}`, 7)),

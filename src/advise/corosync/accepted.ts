@@ -9,14 +9,18 @@ export interface Accepted {
   readonly reasons: ReadonlyMap<string, { readonly reason: string; readonly line: number }>
 }
 
-/** Reads `FILE.accepted`, which has one `finding: reason` per line. Returns an error message if a line is malformed. */
+/** Reads `FILE.accepted`, which has one `finding: reason` per line. Returns an error message if it is unreadable or malformed. */
 export function readAccepted(conf: string): Accepted | undefined | string {
   const file = `${conf}.accepted`
   if (!existsSync(file)) return undefined
   const reasons = new Map<string, { reason: string; line: number }>()
-  for (const [i, text] of readNamedText(file)
-    .split(/\r\n|\r|\n/)
-    .entries()) {
+  let lines: string[]
+  try {
+    lines = readNamedText(file).split(/\r\n|\r|\n/)
+  } catch (error) {
+    return (error as Error).message
+  }
+  for (const [i, text] of lines.entries()) {
     if (/^\s*(#|$)/.test(text)) continue
     const [, name, reason] = /^\s*([A-Za-z]+)\s*:\s*(\S.*)$/.exec(text) ?? []
     if (name === undefined || reason === undefined)

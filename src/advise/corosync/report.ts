@@ -1,3 +1,4 @@
+import { counted } from '../../core/lists.ts'
 import { ink as terminal } from '../../explore-runner/explore-models.ts'
 import { type Colours, count, listed, wrapped } from '../../report/check-text.ts'
 import { type ConfCheck, type ConfFinding, faultsText, type SampleResult, statusText } from './finding.ts'
@@ -44,7 +45,7 @@ function sampleText({ nodes, ...few }: SampleResult, undecided: readonly string[
 }
 
 function faultBoundText({ searched }: ConfCheck): string {
-  return `up to ${searched} fault${searched === 1 ? '' : 's'}`
+  return `up to ${counted(searched, 'fault')}`
 }
 
 /** Describes the bounds of the search. */
@@ -53,7 +54,7 @@ function scopeOf(check: ConfCheck): string {
   const all = [
     'any boot order',
     faultBoundText(check),
-    ...(abandoned > 0 ? [`${abandoned} interrupted membership change${abandoned === 1 ? '' : 's'}`] : []),
+    ...(abandoned > 0 ? [counted(abandoned, 'interrupted membership change')] : []),
   ]
   return `with ${listed(all)}`
 }
@@ -70,9 +71,7 @@ function findingText(finding: ConfFinding, file: string, ink: Colours): string[]
   return [
     ...wrapped(`  ${shown} ${property}${at ? ` (${file}:${at.line})` : ''}: ${meaning}`, 4),
     ...(remedy ? wrapped(`    ${remedy}`, 4).map(ink.dim) : []),
-    ...(schedule.length === 0
-      ? []
-      : [`    ${schedule.length} step${schedule.length === 1 ? '' : 's'}, ${faultsText(finding)}:`, ...steps]),
+    ...(schedule.length === 0 ? [] : [`    ${counted(schedule.length, 'step')}, ${faultsText(finding)}:`, ...steps]),
     ...(nodes.length === 0 ? [] : ['      corosync-quorumtool -s then shows']),
     ...nodes.flatMap(node => wrapped(`        on node ${node.id}: ${statusText(node)}`, 10)),
   ]
@@ -129,7 +128,7 @@ export function recommendedText({ fencing, device }: Recommended): string {
       ...(gone.length > 0 ? [`resolved: ${gone.join(', ')}`] : []),
       left.length > 0 ? `it introduces ${left.join(', ')} (warning)` : 'no other findings',
     ]
-    const extent = `${nodes} nodes, up to ${faults} fault${faults === 1 ? '' : 's'}`
+    const extent = `${nodes} nodes, up to ${counted(faults, 'fault')}`
     lines.push(
       ...wrapped(
         '  recommended: a quorum device on another host (corosync-qnetd there, corosync-qdevice on each node). In an even ' +

@@ -1,3 +1,4 @@
+import { plural } from '../../core/lists.ts'
 import { listed } from '../../report/check-text.ts'
 import { plain } from '../../report/escape.ts'
 import { commonFolder } from '../../report/lanes.ts'
@@ -219,7 +220,7 @@ function healthLines(
 /** Counts the answers that the first five lines do not name. */
 function countsOf(answers: readonly ReplayedAnswer[], isFurther: boolean, isVerbose: boolean): string {
   const faults = answers.filter(isFault).length
-  const counted = (count: number, noun: string) => (count > 0 ? [`${count} ${noun}${count > 1 ? 's' : ''}`] : [])
+  const counted = (count: number, noun: string) => (count > 0 ? [`${count} ${plural(count, noun)}`] : [])
   const found = [...counted(faults, 'more incident'), ...counted(answers.length - faults, 'lesser event')]
   const text = found.length > 0 ? `See ${listed(found)} below.` : isFurther ? '' : 'No other incident was recognised.'
   return isVerbose ? text : `${text} \`muster explain --verbose\` shows all.`.trim()

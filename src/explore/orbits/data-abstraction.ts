@@ -1,3 +1,4 @@
+import { groupedBy } from '../../core/lists.ts'
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import { alter } from '../../core/ops.ts'
 import { key, type Rec, SortedMap, SortedSet, type Value } from '../../core/value.ts'
@@ -244,10 +245,7 @@ const groupedFields = new WeakMap<readonly AbstractedField[], readonly (readonly
 function groupByVariable(fields: readonly AbstractedField[]): readonly (readonly AbstractedField[])[] {
   const cached = groupedFields.get(fields)
   if (cached) return cached
-  const variables = new Set(fields.map(({ machine, variable }) => `${machine} ${variable}`))
-  const result = [...variables].map(variableKey =>
-    fields.filter(({ machine, variable }) => `${machine} ${variable}` === variableKey),
-  )
+  const result = [...groupedBy(fields, ({ machine, variable }) => `${machine} ${variable}`).values()]
   groupedFields.set(fields, result)
   return result
 }

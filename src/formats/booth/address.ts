@@ -1,19 +1,10 @@
 import { isIPv4, isIPv6 } from 'node:net'
 import { crc32 } from 'node:zlib'
+import { canonicalAddress, parseInetAton } from '../addresses.ts'
 
 /** Parses an IP address as the resolver does: 127.0.0.012 is 127.0.0.10, and 10.1 is 10.0.0.1. Host names give `undefined`. */
 export function readAddress(text: string): string | undefined {
-  if (isIPv4(text)) return text
-  if (isIPv6(text) && !text.includes('%')) return new URL(`http://[${text}]/`).hostname.slice(1, -1)
-  const parts = text.split('.')
-  if (parts.length > 4 || !parts.every(part => /^(0x[0-9a-f]+|0[0-7]*|[1-9]\d*)$/i.test(part))) return undefined
-  const numbers = parts.map(part => (/^0[0-7]+$/.test(part) ? Number.parseInt(part, 8) : Number(part)))
-  // The last part fills the bytes that are left.
-  const last = numbers.pop() as number
-  const bytesLeft = 4 - numbers.length
-  if (numbers.some(one => one > 255) || last >= 256 ** bytesLeft) return undefined
-  const rest = Array.from({ length: bytesLeft }, (_, i) => Math.floor(last / 256 ** (bytesLeft - 1 - i)) % 256)
-  return [...numbers, ...rest].join('.')
+  return isIPv6(text) && !text.includes('%') ? canonicalAddress(text) : parseInetAton(text)
 }
 
 /** The id of a member on booth's wire: the CRC-32 of its address, with the highest bit cleared. */

@@ -1,7 +1,8 @@
+import { editDistance } from '../../core/edit-distance.ts'
 import { earley, type Start } from '../earley.ts'
 import type { Rules } from '../expected.ts'
 import { lex } from '../lexer.ts'
-import { distance, near } from '../near.ts'
+import { near } from '../near.ts'
 import type { Token } from '../token.ts'
 
 /** A failed parse: `from` is the index of its first token, and `at` that of the unexpected one. */
@@ -23,7 +24,7 @@ export function misspelt(attempt: Attempt): string | undefined {
     if (!token || token.type === 'word' || at < attempt.from || !/^[a-z]{2}/i.test(token.text)) continue
     const maxEdits = token.text.length < 6 ? 1 : 2
     const meant = near(token.text, words)
-      .filter(word => distance(token.text.toLowerCase(), word.toLowerCase(), 3) <= maxEdits)
+      .filter(word => editDistance(token.text.toLowerCase(), word.toLowerCase(), 3) <= maxEdits)
       .slice(0, 3)
       .find(word => repairParses(attempt, at, 1, word))
     if (meant)

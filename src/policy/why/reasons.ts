@@ -8,6 +8,7 @@ import {
   unknown_,
 } from '../../../gen/policy/state.ts'
 import { failCountOn, historyOn } from '../../../gen/policy/unpack/failures.ts'
+import { listed } from '../../core/lists.ts'
 import { exitText } from '../exit-codes.ts'
 import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.ts'
 import { longName } from '../names.ts'
@@ -28,8 +29,7 @@ export interface Contribution {
 
 /** `a, b and c`; a long list is cut short. */
 export function listText(names: readonly string[]): string {
-  const shown = names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} more`] : names
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+  return listed(names, 6)
 }
 
 /** Why nothing can run on a node. */

@@ -1,3 +1,4 @@
+import { counted } from '../../core/lists.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { masked } from '../../formats/cib/secrets.ts'
 import { verdictText } from '../../trace/rechecks.ts'
@@ -87,7 +88,7 @@ function summaryOf({ status, resources }: Observed): Cell[] {
   const failed = resources?.resources.filter(one => one.failures.length > 0).length ?? 0
   return [
     status.quorate ? toned('Quorate', 'good') : toned('No quorum', 'bad'),
-    ...(failed > 0 ? [toned(`${failed} resource${failed === 1 ? '' : 's'} with failures`, 'bad')] : []),
+    ...(failed > 0 ? [toned(`${counted(failed, 'resource')} with failures`, 'bad')] : []),
     ...(status.traces?.recordings.some(one => one.rejected) ? [toned('Trace rejected', 'bad')] : []),
     ...(resources && !resources.settled ? [toned('In transition', 'warning')] : []),
     ...(status.totalVotes === undefined ? [] : [`${status.totalVotes} of ${status.expectedVotes} votes`]),

@@ -1,3 +1,4 @@
+import { plural } from '../../core/lists.ts'
 import { grouped } from '../../policy/lookup.ts'
 import type { Status } from '../../policy/simulation/cluster-status.ts'
 import { nodeList } from '../../policy/simulation/node-list.ts'
@@ -53,7 +54,7 @@ function summary(status: Status, now: number): readonly Item[] {
     disabled > 0 && `${disabled} DISABLED`,
     blocked > 0 && `${blocked} BLOCKED from further action due to failure`,
   )
-  const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'} configured`
+  const counted = (count: number, noun: string): string => `${count} ${plural(count, noun)} configured`
   return [
     'Stack: corosync',
     `Current DC: ${dc === undefined ? 'NONE' : `${dc} (version ${pacemakerVersion}-muster) - ${quorum}`}`,
@@ -74,7 +75,7 @@ function active(items: readonly Item[]): readonly Item[] {
     if (typeof item === 'string') return /^(?:.*\t )?Stopped|^No resources$/.test(item) ? [] : [item]
     const inner = active(item.items)
     const idle = item.heading.startsWith('Resource Group') ? item.items.length - inner.length : 0
-    const heading = item.heading + remarks(idle > 0 && `${idle} member${idle === 1 ? '' : 's'} inactive`)
+    const heading = item.heading + remarks(idle > 0 && `${idle} ${plural(idle, 'member')} inactive`)
     return inner.length > 0 ? [{ heading, items: inner }] : []
   })
 }

@@ -1,3 +1,4 @@
+import { plural } from '../../core/lists.ts'
 import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { maxFenceDelay } from '../protocol/operator-requests.ts'
 import { codes, statuses } from '../resources/agents/operation.ts'
@@ -113,6 +114,6 @@ function counted(
     text,
   })),
 ): Formatted {
-  const text = [...lines, `${lines.length} ${noun}${lines.length === 1 ? '' : 's'} found\n`].join('\n')
+  const text = [...lines, `${lines.length} ${plural(lines.length, noun)} found\n`].join('\n')
   return { text, xml: [tag('list', { name: listNames[noun], count: lines.length }, items)] }
 }

@@ -5,6 +5,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
+import { counted } from '../../core/lists.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TracesStatus } from '../../trace/rechecks.ts'
@@ -139,5 +140,5 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
 }
 
 function countOf({ tickets }: BoothConf): string {
-  return `${tickets.length} ticket${tickets.length === 1 ? '' : 's'}`
+  return counted(tickets.length, 'ticket')
 }

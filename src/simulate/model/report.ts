@@ -1,3 +1,4 @@
+import { countOf } from '../../report/check-text.ts'
 import { type Fault, faultText } from '../fault.ts'
 import type { Violation } from './property-checker.ts'
 
@@ -5,7 +6,7 @@ import type { Violation } from './property-checker.ts'
 const mostListed = 50
 
 export function reportOf(all: Totals): string {
-  const counts = `${counted(all.runs, 'run')}, ${counted(Math.round(all.simulated / 1000), 'simulated second')}, ${counted(all.steps, 'step')}`
+  const counts = `${countOf(all.runs, 'run')}, ${countOf(Math.round(all.simulated / 1000), 'simulated second')}, ${countOf(all.steps, 'step')}`
   const lines = all.found ? finding(all.found) : coverage(all)
   return `${[`${all.model}  ${all.found ? 'violated' : 'no violation'}  ${counts}`, ...lines].join('\n  ')}\n`
 }
@@ -24,7 +25,7 @@ function finding({
   return [
     `${property}: ${why}`,
     repeatable
-      ? `seed ${seed}, with ${faults.length} of its ${counted(drawn, 'disturbance')}:`
+      ? `seed ${seed}, with ${faults.length} of its ${countOf(drawn, 'disturbance')}:`
       : `seed ${seed} is not reproducible: the app uses a clock, randomness or state outside the node`,
     ...(faults.length > mostListed ? ['…'] : []),
     ...faults.slice(-mostListed).map(fault => timed(fault.at, faultText(fault))),
@@ -42,12 +43,8 @@ function coverage({ seed, injected, unseen, pending, flooded }: Totals): string[
     ...Object.entries(pending).map(
       ([name, first]) => `undecided: ${name} is still pending at the end of seed ${first}`,
     ),
-    ...(flooded > 0 ? [`${counted(flooded, 'run')} ended early: messages multiply, or a loop takes no time`] : []),
+    ...(flooded > 0 ? [`${countOf(flooded, 'run')} ended early: messages multiply, or a loop takes no time`] : []),
   ]
-}
-
-function counted(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
 }
 
 export interface Simulation {

@@ -1,3 +1,4 @@
+import { listed, plural } from '../../../../src/core/lists.ts'
 import type { Outage } from './outages.ts'
 import type { KnetTimeline, LinkFailure } from './timeline.ts'
 
@@ -14,7 +15,7 @@ export function reportKnet(story: KnetTimeline): string[] {
   const setup = [
     ...(links.length > 0 ? [named('link', links)] : []),
     crypto[0]?.name,
-    ...(compression.length > 0 ? [`compressed with ${listed(compression)}`] : []),
+    ...(compression.length > 0 ? [`compressed with ${sortedList(compression)}`] : []),
   ]
   const events = eventsOf(story).sort((a, b) => a.after - b.after)
   return [
@@ -55,7 +56,7 @@ function describeFailure({ link, outages, ended }: LinkFailure): string {
 function describeViews(outages: readonly Outage[]): string {
   const byPeers = new Map<string, number[]>()
   for (const node of sorted(outages.map(one => one.node))) {
-    const peers = listed(outages.filter(one => one.node === node).map(one => one.peer))
+    const peers = sortedList(outages.filter(one => one.node === node).map(one => one.peer))
     byPeers.set(peers, [...(byPeers.get(peers) ?? []), node])
   }
   const views = [...byPeers].map(([peers, nodes], i) => {
@@ -91,12 +92,10 @@ function sorted<T extends number | string>(all: readonly T[]): T[] {
   return [...numbers, ...once.filter(one => typeof one === 'string')]
 }
 
-function listed(all: readonly (number | string)[]): string {
-  return sorted(all)
-    .join(', ')
-    .replace(/, (?=[^,]*$)/, ' and ')
+function sortedList(all: readonly (number | string)[]): string {
+  return listed(sorted(all))
 }
 
 function named(noun: string, all: readonly (number | string)[]): string {
-  return `${noun}${new Set(all).size > 1 ? 's' : ''} ${listed(all)}`
+  return `${plural(new Set(all).size, noun)} ${sortedList(all)}`
 }

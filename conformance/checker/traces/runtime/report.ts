@@ -1,8 +1,7 @@
+import { counted } from '../../../../src/core/lists.ts'
 import type { TModel } from '../../../../src/lang/typed.ts'
 import { keepsOrder } from '../../../../src/lang/typed.ts'
 import type { Coverage, Gap, RuntimeSummary } from '../judgement.ts'
-
-export const plural = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`
 
 /** A real run has times since 1970, and a simulated one since its beginning. */
 export function timeText(ms: number): string {
@@ -35,7 +34,7 @@ const maxShown = 12
 /** The lines of a report on what is special about the run. */
 export function specialLines({ warnings = [], gaps = [], runtime, period }: Coverage): string[] {
   const rest = (count: number, what: string): string[] =>
-    count > maxShown ? [`${plural(count - maxShown, `more ${what}`)}: see --json`] : []
+    count > maxShown ? [`${counted(count - maxShown, `more ${what}`)}: see --json`] : []
   const shown = runtime && period ? gaps : []
   return [
     ...warnings
@@ -55,7 +54,7 @@ export function runtimeLines({ runtime, period, nodes }: Coverage): string[] {
   if (!runtime || !period) return []
   const { timers, saves, sends, agents, pauses, longestPause, assumptions } = runtime
   const counts = Object.entries({ timer: timers, save: saves, send: sends, 'agent result': agents })
-  const checked = counts.flatMap(([what, count]) => (count > 0 ? [plural(count, what)] : []))
+  const checked = counts.flatMap(([what, count]) => (count > 0 ? [counted(count, what)] : []))
   return [
     `from ${timeText(period.from)} until ${timeText(period.until)}`,
     ...(checked.length > 0 ? [`runtime: ${checked.join(', ')} checked`] : []),
@@ -66,7 +65,7 @@ export function runtimeLines({ runtime, period, nodes }: Coverage): string[] {
 
 function networkLine({ messages, lost, duplicated, reordered, dropped, assumptions }: RuntimeSummary): string {
   const unsent = dropped > 0 ? `; ${dropped} never left their sender` : ''
-  return `network: ${plural(messages, 'message')} arrived, ${lost} lost, ${duplicated} duplicated, ${reordered} reordered (${assumptions.network})${unsent}`
+  return `network: ${counted(messages, 'message')} arrived, ${lost} lost, ${duplicated} duplicated, ${reordered} reordered (${assumptions.network})${unsent}`
 }
 
 function clockLine({ clockOffset, drift, assumptions }: RuntimeSummary): string {

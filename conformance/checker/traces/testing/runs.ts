@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { groupedBy } from '../../../../src/core/lists.ts'
 import { check } from '../../../../src/lang/check.ts'
 import { linkMachines } from '../../../../src/spec-loader/load.ts'
 import type { Specs } from '../history/specs.ts'
@@ -34,5 +35,5 @@ export function judged(files: readonly File[], verdictOf: PlainOptions | ((files
 export const line = (node: number, event: string, name?: string, more: object = {}) => ({ node, event, name, ...more })
 
 export function byNode<T extends { readonly node: number }>(lines: readonly T[]): T[][] {
-  return [...new Set(lines.map(one => one.node))].map(node => lines.filter(one => one.node === node))
+  return [...groupedBy(lines, one => one.node).values()]
 }

@@ -1,3 +1,5 @@
+import { alternatives } from '../../../core/lists.ts'
+
 /** The type of an attribute. `expected` completes "must be". */
 export interface ValueType {
   readonly expected: string
@@ -44,7 +46,7 @@ function token(expected: string, pattern: string): ValueType {
 }
 
 export function oneOf(keywords: string): ValueType {
-  return token(listed(keywords.split(' '), 'or'), keywords.replaceAll(' ', '|'))
+  return token(alternatives(keywords.split(' ')), keywords.replaceAll(' ', '|'))
 }
 
 export const boolean: ValueType = oneOf('true false 1 0')
@@ -52,7 +54,3 @@ export const integer: ValueType = token('an integer', '[+-]?\\d+')
 export const natural: ValueType = token('an integer from 0', '\\+?\\d+|-0+')
 export const positive: ValueType = token('an integer from 1', '\\+?0*[1-9]\\d*')
 export const score: ValueType = token('an integer, INFINITY or -INFINITY', '[+-]?(?:\\d+|INFINITY)')
-
-export function listed(words: readonly string[], conjunction: 'and' | 'or'): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${conjunction} ${words.at(-1)}`
-}

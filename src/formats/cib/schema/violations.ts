@@ -1,8 +1,9 @@
+import { listed } from '../../../core/lists.ts'
 import { nearest } from '../../nearest.ts'
 import type { Element } from '../element.ts'
 import { cibShape } from './elements.ts'
 import type { Form, Shape } from './shape.ts'
-import { id, listed, reference } from './values.ts'
+import { id, reference } from './values.ts'
 import { isSchema4, versionCheckFor } from './versions.ts'
 
 /** A violation of the schema. */
@@ -120,7 +121,7 @@ function mismatches(element: Element, forms: readonly Form[]): readonly string[]
   const present = forms.flatMap(form => form.allowed.filter(has))
   if (forms.some(form => form.required.every(has) && present.every(name => form.allowed.includes(name)))) return none
   if (present.length === 0) {
-    const wanted = forms.map(form => listed(form.required, 'and'))
+    const wanted = forms.map(form => listed(form.required))
     return [`needs ${wanted.join(', or ')}`]
   }
   const count = (form: Form): number => form.allowed.filter(has).length

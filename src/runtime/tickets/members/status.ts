@@ -8,6 +8,7 @@ import {
   type Statement,
   sitesOf,
 } from '../../../../gen/ticket/members/lists.ts'
+import { plural } from '../../../core/lists.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import { mapOf, same } from '../../../core/value.ts'
 import type { TicketView } from '../view.ts'
@@ -113,7 +114,7 @@ function foundingWarnings({ members, blank }: TicketView, nameOf: (id: NodeId) =
 
 export function listText({ sites, arbitrators }: Pick<MembersStatus, 'sites' | 'arbitrators'>): string {
   const part = (role: string, some: readonly string[]): string[] =>
-    some.length === 0 ? [] : [`${role}${some.length > 1 ? 's' : ''} ${some.join(' ')}`]
+    some.length === 0 ? [] : [`${plural(some.length, role)} ${some.join(' ')}`]
   return [...part('site', sites), ...part('arbitrator', arbitrators)].join(', ')
 }
 
