@@ -143,7 +143,7 @@ export const $hashes = {
   'groups/properties.StampOrder': '7830293048ecdefac8e465d62283d14a7b33340233057edb585892437fa58eb9',
   'groups/properties.SameVerdict': '21411a956bfa390d2575d5635d1a848c9f64045f3bd7b325c3680b1114c84539',
   'groups/properties.Outstanding': '9f4b12c14c8da2889330d46f0d21db334e8fc24ef0dccf4a06b63f43edeca412',
-  'groups/view-filter.ViewFilter': '9c34ad3ac1f325cf9eeed08f4a986cdfd4b6834a50a5986131d413f2b983ed24',
+  'groups/view-filter.ViewFilter': 'c342af843752b79b650644479e15d2a78fa77066bb865b6c4253cfaf2af9e0e5',
   'groups/views.Views': 'c7350bee9f93bcf3bd2a70911b7867fa7170e8f14b5bb7e7dd1afd87b7eaf33e',
   'policy/models/calendar.DayCounter': 'dbd284046645add5bd2c981d4ab95024f615ac11946423f44414a5c365ec857e',
   'policy/models/plans.Planner': 'b43061777bf61e0cd920a52a45d9bdf653da3f42e766eed025647cef34dc3a2d',

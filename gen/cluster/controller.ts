@@ -6150,7 +6150,3 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
-
-// The serialised names, for programs that import them.
-export type Released = ReadyToExit
-export const ReleasedShape = ReadyToExitShape

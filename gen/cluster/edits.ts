@@ -156,7 +156,3 @@ export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: 
     history,
   })
 }
-
-// The serialised names, for programs that import them.
-export type Remark = EditDescription
-export const RemarkShape = EditDescriptionShape

@@ -524,7 +524,3 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Noticed = HintSupplied
-export const NoticedShape = HintSuppliedShape

@@ -70,7 +70,3 @@ export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet
   }
   return toSet(concat(take(new List<FenceEvent>(latest.items.filter(e2 => e2.done)), most), take(failures, most)))
 }
-
-// The serialised names, for programs that import them.
-export type Means = FenceMethod
-export const MeansShape = FenceMethodShape

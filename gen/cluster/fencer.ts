@@ -1627,13 +1627,3 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Survey = QueryTopology
-export const SurveyShape = QueryTopologyShape
-export type Surveyed = TopologyResult
-export const SurveyedShape = TopologyResultShape
-export type Shoot = CallFenceAgent
-export const ShootShape = CallFenceAgentShape
-export type Shot = FenceAgentResult
-export const ShotShape = FenceAgentResultShape

@@ -1580,39 +1580,3 @@ export function withTransientAttributes(
   }
   return cluster
 }
-
-// The serialised names, for programs that import them.
-export type Place = SequenceNumber
-export const PlaceShape = SequenceNumberShape
-export type Report = MemberStatus
-export const ReportShape = MemberStatusShape
-export type Order = ClusterRequest
-export const OrderShape = ClusterRequestShape
-export type CibWord = ControllerMessage
-export const CibWordShape = ControllerMessageShape
-export type Run = RunAgent
-export const RunShape = RunAgentShape
-export type Ended = AgentExited
-export const EndedShape = AgentExitedShape
-export type Settles = SettlingRequested
-export const SettlesShape = SettlingRequestedShape
-export type Ask = SubmitRequest
-export const AskShape = SubmitRequestShape
-export type Answer = RequestAnswered
-export const AnswerShape = RequestAnsweredShape
-export type Obey = ApplyRequest
-export const ObeyShape = ApplyRequestShape
-export type TicketsAre = TicketsChanged
-export const TicketsAreShape = TicketsChangedShape
-export type AttributesAre = AttributesChanged
-export const AttributesAreShape = AttributesChangedShape
-export type Expecting = SatellitesExpected
-export const ExpectingShape = SatellitesExpectedShape
-export type Directed = CommandSatellite
-export const DirectedShape = CommandSatelliteShape
-export type AllKnowSatellites = SatellitesSupported
-export const AllKnowSatellitesShape = SatellitesSupportedShape
-export type RemoteRan = RemoteResult
-export const RemoteRanShape = RemoteResultShape
-export type RemoteRetires = RemoteShutdownRequested
-export const RemoteRetiresShape = RemoteShutdownRequestedShape

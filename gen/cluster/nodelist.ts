@@ -556,11 +556,3 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type RosterIs = RosterChanged
-export const RosterIsShape = RosterChangedShape
-export type Amend = AmendNodes
-export const AmendShape = AmendNodesShape
-export type PeersAre = PeersChanged
-export const PeersAreShape = PeersChangedShape

@@ -811,9 +811,3 @@ export function jobFor(h: History, task: string, timeout: number): Job {
     notifies: null,
   })
 }
-
-// The serialised names, for programs that import them.
-export type Ending = AgentResult
-export const EndingShape = AgentResultShape
-export type Own = NodeHistory
-export const OwnShape = NodeHistoryShape

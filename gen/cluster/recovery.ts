@@ -290,7 +290,3 @@ export function mayStop(work: SchedulerState, job: Job, host: number): boolean {
     !work.options.maintenance &&
     instances.items.every(r2 => r2.managed && !has(toSet(r2.active), host))
 }
-
-// The serialised names, for programs that import them.
-export type Notice = RecoveryHint
-export const NoticeShape = RecoveryHintShape

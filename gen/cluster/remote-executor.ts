@@ -522,9 +522,3 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Resign = ShutDownSatellite
-export const ResignShape = ShutDownSatelliteShape
-export type Supplied = ParametersSupplied
-export const SuppliedShape = ParametersSuppliedShape

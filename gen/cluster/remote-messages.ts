@@ -187,15 +187,3 @@ export const SettleStopShape: RecordShape = {
     { name: 'notice', shape: RecoveryHintShape },
   ],
 }
-
-// The serialised names, for programs that import them.
-export type Tenure = RemoteSession
-export const TenureShape = RemoteSessionShape
-export type Account = RemoteReport
-export const AccountShape = RemoteReportShape
-export type Enquire = RequestState
-export const EnquireShape = RequestStateShape
-export type Direct = RemoteCommand
-export const DirectShape = RemoteCommandShape
-export type Render = SendReport
-export const RenderShape = SendReportShape

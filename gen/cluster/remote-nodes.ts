@@ -1510,7 +1510,3 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
-
-// The serialised names, for programs that import them.
-export type Liaison = RemoteSessionState
-export const LiaisonShape = RemoteSessionStateShape

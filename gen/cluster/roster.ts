@@ -124,7 +124,3 @@ export function withNodesChanged(
     hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '51:55'))),
   })
 }
-
-// The serialised names, for programs that import them.
-export type Seating = NodeMapping
-export const SeatingShape = NodeMappingShape

@@ -861,7 +861,3 @@ export function isFullyPromoted(work: SchedulerState, name2: string): boolean {
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))
 }
-
-// The serialised names, for programs that import them.
-export type Deed = StepCommand
-export const DeedShape = StepCommandShape

@@ -874,9 +874,3 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   step: (context, state, input, watch) => takeStep(rulesOfWatchdogWitness, context, state, input, watch),
   quick: quickStep(rulesOfWatchdogWitness, copyOfWatchdogWitness),
 }
-
-// The serialised names, for programs that import them.
-export type Hindrance = DisabledReason
-export const HindranceShape = DisabledReasonShape
-export type Terms = WatchdogSettings
-export const TermsShape = WatchdogSettingsShape

@@ -346,19 +346,3 @@ export function later(a: ViewId, b: ViewId): boolean {
     ? a.lineage.ring.seq > b.lineage.ring.seq
     : a.lineage.round !== b.lineage.round ? a.lineage.round > b.lineage.round : a.generation > b.generation
 }
-
-// The serialised names, for programs that import them.
-export type Cast = FilterSend
-export const CastShape = FilterSendShape
-export type Heard = FilterDeliver
-export const HeardShape = FilterDeliverShape
-export type CameAlong = FilterTransitional
-export const CameAlongShape = FilterTransitionalShape
-export type Returns = RejoinWithState
-export const ReturnsShape = RejoinWithStateShape
-export type Name = NameWinner
-export const NameShape = NameWinnerShape
-export type Judged = ExchangeDecided
-export const JudgedShape = ExchangeDecidedShape
-export type Early = EarlyQuorum
-export const EarlyShape = EarlyQuorumShape

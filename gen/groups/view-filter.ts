@@ -439,7 +439,7 @@ function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const { state } = x
   // another machine waits for it
   if (!x.asked(75, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(75)
-  const saved = itemAt(state.unsavedViews, 0, '217:17')
+  const saved = itemAt(state.unsavedViews, 0, '209:17')
   state.unsavedViews = x.wrote(76, drop(state.unsavedViews, 1))
   if (!x.asked(77, get(state.filters, saved.group) !== null)) return x.refuse(77) // another exchange has begun
   const f = get(state.filters, saved.group)
@@ -452,11 +452,11 @@ function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
   if (!x.asked(79, config.enabled || config.opens)) return x.refuse(79) // this node has no group with views
-  state.incarnation = x.wrote(80, int(state.incarnation + 1, '243:20'))
+  state.incarnation = x.wrote(80, int(state.incarnation + 1, '235:20'))
   if (x.asked(81, config.enabled)) {
     state.filters = x.wrote(
       82,
-      put(state.filters, '', alter(valueAt(state.filters, '', '244:25'), { incarnation: state.incarnation })),
+      put(state.filters, '', alter(valueAt(state.filters, '', '236:25'), { incarnation: state.incarnation })),
     )
   }
   const m = state.memory
@@ -473,7 +473,7 @@ function onStart(x: ViewFilterWork): void {
     }
   }
   if (x.asked(86, has(state.memories, config.firstName))) {
-    state.memory = x.wrote(87, valueAt(state.memories, config.firstName, '249:54'))
+    state.memory = x.wrote(87, valueAt(state.memories, config.firstName, '241:54'))
   }
   state.memories = x.wrote(88, dropKeys(state.memories, setOf<string>([config.firstName])))
   state.memoryOwner = x.wrote(89, config.firstName)
@@ -489,7 +489,7 @@ function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTrans
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '273:31'), {
+        alter(valueAt(state.filters, group, '265:31'), {
           company: intersect(f.company, union(along, setOf<NodeId>([self]))),
         }),
       ),
@@ -578,7 +578,7 @@ function onNameWinner(x: ViewFilterWork, { winner: who, group }: NameWinner): vo
 function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: FilterDeliver): void {
   const { self, state } = x
   if (!x.asked(110, takesPart(x, peer))) return x.refuse(110) // the sender is not a participant
-  if (x.asked(111, size(state.filters) < int(2 * mostViewGroups, '350:24'))) {
+  if (x.asked(111, size(state.filters) < int(2 * mostViewGroups, '342:24'))) {
     open(x, group)
   }
   if (!x.asked(112, has(state.filters, group))) return x.refuse(112) // this node does not take part in the group
@@ -601,7 +601,7 @@ function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: Filt
     noteResignation(x, group, peer, which)
   } else if (message.kind === 'Leaves') {
     const { incarnation: which2 } = message
-    if (x.asked(113, peer === self && which2 === valueAt(state.filters, group, '360:38').incarnation)) {
+    if (x.asked(113, peer === self && which2 === valueAt(state.filters, group, '352:38').incarnation)) {
       completeLeave(x, group)
     }
     nextRound(x, group, null)
@@ -674,7 +674,7 @@ function dropPending(x: ViewFilterWork, group: string): void {
 
 function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   const { state } = x
-  state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '134:5'), { stage })))
+  state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '126:5'), { stage })))
   if (!x.asked(9, group === '')) return // it is a further group
   if (stage.kind === 'Reporting') {
     x.become(10, 'Exchanging')
@@ -707,20 +707,20 @@ function publishWith(x: ViewFilterWork, group: string, event: Event, departures:
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '155:5'), {
-        position: int(valueAt(state.filters, group, '155:32').position + 1, '155:32'),
+      alter(valueAt(state.filters, group, '147:5'), {
+        position: int(valueAt(state.filters, group, '147:32').position + 1, '147:32'),
       }),
     ),
   )
-  const position2 = Position$({
-    at: valueAt(state.filters, group, '156:33').exchange.at,
-    position: valueAt(state.filters, group, '156:71').position,
+  const position = Position$({
+    at: valueAt(state.filters, group, '148:33').exchange.at,
+    position: valueAt(state.filters, group, '148:71').position,
   })
-  x.emit(Published$({ kind: 'Published', position: position2, event, group, departures, down: state.downNodes }))
+  x.emit(Published$({ kind: 'Published', position, event, group, departures, down: state.downNodes }))
 }
 
 /** Starts an exchange, and discards the messages of the previous one. */
-function startExchange(x: ViewFilterWork, group: string, named2: NodeId | null): void {
+function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
   enter(x, group, Reporting$({ kind: 'Reporting' }))
   state.filters = x.wrote(
@@ -728,11 +728,11 @@ function startExchange(x: ViewFilterWork, group: string, named2: NodeId | null):
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '163:5'), {
+      alter(valueAt(state.filters, group, '155:5'), {
         exchange: Exchange$({
-          at: valueAt(state.filters, group, '163:45').exchange.at,
+          at: valueAt(state.filters, group, '155:45').exchange.at,
           reports: emptyMap<NodeId, Report>(),
-          named: named2,
+          named,
           down: emptySet<NodeId>(),
           witnessed: emptySet<NodeId>(),
         }),
@@ -744,7 +744,7 @@ function startExchange(x: ViewFilterWork, group: string, named2: NodeId | null):
 }
 
 /** Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen. */
-function nextRound(x: ViewFilterWork, group: string, named2: NodeId | null): void {
+function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
   if (!x.asked(19, size(state.members) !== 0)) return // there is no ring yet
   state.filters = x.wrote(
@@ -752,17 +752,17 @@ function nextRound(x: ViewFilterWork, group: string, named2: NodeId | null): voi
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '171:5'), {
-        exchange: alter(valueAt(state.filters, group, '171:5').exchange, {
-          at: alter(valueAt(state.filters, group, '171:5').exchange.at, {
-            round: int(valueAt(state.filters, group, '171:41').exchange.at.round + 1, '171:41'),
+      alter(valueAt(state.filters, group, '163:5'), {
+        exchange: alter(valueAt(state.filters, group, '163:5').exchange, {
+          at: alter(valueAt(state.filters, group, '163:5').exchange.at, {
+            round: int(valueAt(state.filters, group, '163:41').exchange.at.round + 1, '163:41'),
           }),
         }),
       }),
     ),
   )
-  state.filters = x.wrote(21, put(state.filters, group, alter(valueAt(state.filters, group, '172:5'), { position: 0 })))
-  startExchange(x, group, named2)
+  state.filters = x.wrote(21, put(state.filters, group, alter(valueAt(state.filters, group, '164:5'), { position: 0 })))
+  startExchange(x, group, named)
 }
 
 /** Multicasts this node's report, once both the ring and its quorum result are known. */
@@ -771,7 +771,7 @@ function report(x: ViewFilterWork, group: string): void {
   if (!x.asked(22, state.verdict !== null)) return // the ring's quorum is not known yet
   const quorate = state.verdict
   if (quorate !== null) {
-    const f = valueAt(state.filters, group, '179:13')
+    const f = valueAt(state.filters, group, '171:13')
     const mine = Report$({
       at: f.exchange.at,
       incarnation: f.incarnation,
@@ -794,7 +794,7 @@ function reportDown(x: ViewFilterWork, group: string): void {
     kind: 'Cast',
     message: Down$({
       kind: 'Down',
-      at: valueAt(state.filters, group, '186:35').exchange.at,
+      at: valueAt(state.filters, group, '178:35').exchange.at,
       nodes: state.downNodes,
       witnessed: has(state.witnessedGroups, group),
     }),
@@ -805,13 +805,13 @@ function reportDown(x: ViewFilterWork, group: string): void {
 /** Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors. */
 function decideExchange(x: ViewFilterWork, group: string): void {
   const { config, self, state } = x
-  const x2 = valueAt(state.filters, group, '191:13').exchange
+  const x2 = valueAt(state.filters, group, '183:13').exchange
   if (!x.asked(24, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
   x.emit(ExchangeDecided$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
   const it = outcomeOf(x2, config.uniqueQuorum)
   if (it.kind === 'Waits') {
     const { reason: why } = it
-    if (x.asked(25, !same(valueAt(state.filters, group, '196:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
+    if (x.asked(25, !same(valueAt(state.filters, group, '188:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
       publish(x, group, Blocks$({ kind: 'Blocks', reason: why }))
     }
     enter(x, group, Halted$({ kind: 'Halted', reason: why }))
@@ -833,7 +833,7 @@ function decideExchange(x: ViewFilterWork, group: string): void {
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '201:9'), {
+        alter(valueAt(state.filters, group, '193:9'), {
           exchange: Exchange$({
             at: x2.at,
             reports: x2.reports,
@@ -844,7 +844,7 @@ function decideExchange(x: ViewFilterWork, group: string): void {
         }),
       ),
     )
-    const included = get(coming.members, self) === valueAt(state.filters, group, '202:58').incarnation
+    const included = get(coming.members, self) === valueAt(state.filters, group, '194:58').incarnation
     remember(x, group, Memory$({ view: coming.id, members: keysOf(coming.members), included }))
     if (x.asked(27, !config.uniqueQuorum)) {
       state.witnessedGroups = x.wrote(28, union(state.witnessedGroups, setOf<string>([group])))
@@ -862,15 +862,15 @@ function installOrEvict(
   x: ViewFilterWork,
   group: string,
   coming: View,
-  cause2: Cause,
+  cause: Cause,
   departures: SortedMap<NodeId, Departure>,
 ): void {
   const { self, state } = x
   state.filters = x.wrote(
     31,
-    put(state.filters, group, alter(valueAt(state.filters, group, '224:5'), { resigned: emptySet<NodeId>() })),
+    put(state.filters, group, alter(valueAt(state.filters, group, '216:5'), { resigned: emptySet<NodeId>() })),
   )
-  const f = valueAt(state.filters, group, '225:13')
+  const f = valueAt(state.filters, group, '217:13')
   if (x.asked(32, get(coming.members, self) === f.incarnation)) {
     state.filters = x.wrote(
       33,
@@ -884,12 +884,12 @@ function installOrEvict(
     for (const body2 of f.pending.items) {
       x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
     }
-  } else if (x.asked(34, f.standing === 'Active' && mustDiscard(f.view, coming, cause2))) {
+  } else if (x.asked(34, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
     state.filters = x.wrote(
       35,
-      put(state.filters, group, alter(valueAt(state.filters, group, '231:7'), { standing: 'Evicted' })),
+      put(state.filters, group, alter(valueAt(state.filters, group, '223:7'), { standing: 'Evicted' })),
     )
-    publish(x, group, Evicts$({ kind: 'Evicts', view: coming, cause: cause2 }))
+    publish(x, group, Evicts$({ kind: 'Evicts', view: coming, cause }))
     dropPending(x, group)
   } else if (x.asked(36, f.standing === 'Active')) {
     publish(x, group, Blocks$({ kind: 'Blocks', reason: 'Superseded' }))
@@ -917,14 +917,14 @@ function beginRing(x: ViewFilterWork, group: string): void {
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '262:5'), {
-        exchange: alter(valueAt(state.filters, group, '262:5').exchange, {
+      alter(valueAt(state.filters, group, '254:5'), {
+        exchange: alter(valueAt(state.filters, group, '254:5').exchange, {
           at: Stamp$({ ring: state.filterRing, round: 0 }),
         }),
       }),
     ),
   )
-  state.filters = x.wrote(41, put(state.filters, group, alter(valueAt(state.filters, group, '263:5'), { position: 0 })))
+  state.filters = x.wrote(41, put(state.filters, group, alter(valueAt(state.filters, group, '255:5'), { position: 0 })))
   publish(x, group, Nodes$({ kind: 'Nodes', members: state.ringNodes }))
   const quorate = state.verdict
   if (quorate !== null) {
@@ -946,8 +946,8 @@ function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '309:5'), {
-        steady: valueAt(state.filters, group, '309:30').steady && quorate,
+      alter(valueAt(state.filters, group, '301:5'), {
+        steady: valueAt(state.filters, group, '301:30').steady && quorate,
       }),
     ),
   )
@@ -957,8 +957,8 @@ function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
 function noteResignation(x: ViewFilterWork, group: string, peer: NodeId, which: number): void {
   const { state } = x
   // the process is not in this node's view
-  if (!x.asked(45, valueAt(state.filters, group, '368:10').view !== null)) return
-  const v = valueAt(state.filters, group, '368:10').view
+  if (!x.asked(45, valueAt(state.filters, group, '360:10').view !== null)) return
+  const v = valueAt(state.filters, group, '360:10').view
   if (v !== null) {
     if (!x.asked(46, get(v.members, peer) === which)) return // the process is not in this node's view
     state.filters = x.wrote(
@@ -966,8 +966,8 @@ function noteResignation(x: ViewFilterWork, group: string, peer: NodeId, which: 
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '370:5'), {
-          resigned: union(valueAt(state.filters, group, '370:32').resigned, setOf<NodeId>([peer])),
+        alter(valueAt(state.filters, group, '362:5'), {
+          resigned: union(valueAt(state.filters, group, '362:32').resigned, setOf<NodeId>([peer])),
         }),
       ),
     )
@@ -977,16 +977,16 @@ function noteResignation(x: ViewFilterWork, group: string, peer: NodeId, which: 
 function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report): void {
   const { state } = x
   // the message belongs to another exchange
-  if (!x.asked(48, same(r.at, valueAt(state.filters, group, '374:18').exchange.at))) return
+  if (!x.asked(48, same(r.at, valueAt(state.filters, group, '366:18').exchange.at))) return
   if (!x.asked(49, isUndecided(x, group))) return // decided
   state.filters = x.wrote(
     50,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '376:5'), {
-        exchange: alter(valueAt(state.filters, group, '376:5').exchange, {
-          reports: put(valueAt(state.filters, group, '376:5').exchange.reports, peer, r),
+      alter(valueAt(state.filters, group, '368:5'), {
+        exchange: alter(valueAt(state.filters, group, '368:5').exchange, {
+          reports: put(valueAt(state.filters, group, '368:5').exchange.reports, peer, r),
         }),
       }),
     ),
@@ -997,25 +997,25 @@ function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report
 function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   // the message belongs to another exchange
-  if (!x.asked(51, same(stamp, valueAt(state.filters, group, '381:19').exchange.at))) return
-  if (!x.asked(52, valueAt(state.filters, group, '382:10').stage.kind === 'Storing')) return // not asked
-  const it = valueAt(state.filters, group, '382:10').stage
+  if (!x.asked(51, same(stamp, valueAt(state.filters, group, '373:19').exchange.at))) return
+  if (!x.asked(52, valueAt(state.filters, group, '374:10').stage.kind === 'Storing')) return // not asked
+  const it = valueAt(state.filters, group, '374:10').stage
   if (it.kind === 'Storing') {
-    const { coming, ready: before2, cause: cause2, superseded } = it
-    const ready2 = union(before2, setOf<NodeId>([peer]))
-    if (x.asked(53, subset(state.members, ready2))) {
+    const { coming, ready: before2, cause, superseded } = it
+    const ready = union(before2, setOf<NodeId>([peer]))
+    if (x.asked(53, subset(state.members, ready))) {
       enter(x, group, Running$({ kind: 'Running', id: coming.id, nodes: keysOf(coming.members), superseded }))
       const departures = departuresFrom(
-        valueAt(state.filters, group, '386:39').exchange,
+        valueAt(state.filters, group, '378:39').exchange,
         coming,
-        valueAt(state.filters, group, '386:72').resigned,
+        valueAt(state.filters, group, '378:72').resigned,
       )
       state.filters = x.wrote(
         54,
         put(
           state.filters,
           group,
-          alter(valueAt(state.filters, group, '387:7'), {
+          alter(valueAt(state.filters, group, '379:7'), {
             exchange: Exchange$({
               at: stamp,
               reports: emptyMap<NodeId, Report>(),
@@ -1026,16 +1026,16 @@ function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Sta
           }),
         ),
       )
-      installOrEvict(x, group, coming, cause2, departures)
+      installOrEvict(x, group, coming, cause, departures)
     } else {
-      enter(x, group, Storing$({ kind: 'Storing', coming, ready: ready2, cause: cause2, superseded }))
+      enter(x, group, Storing$({ kind: 'Storing', coming, ready, cause, superseded }))
     }
   } else {}
 }
 
 function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: NodeId): void {
   const { state } = x
-  const f = valueAt(state.filters, group, '395:13')
+  const f = valueAt(state.filters, group, '387:13')
   if (!x.asked(55, same(stamp, f.exchange.at))) return // no decision is pending
   if (x.asked(56, has(contenders(f.stage), who))) {
     nextRound(x, group, who)
@@ -1045,8 +1045,8 @@ function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: Node
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '400:7'), {
-          exchange: alter(valueAt(state.filters, group, '400:7').exchange, { named: who }),
+        alter(valueAt(state.filters, group, '392:7'), {
+          exchange: alter(valueAt(state.filters, group, '392:7').exchange, { named: who }),
         }),
       ),
     )
@@ -1062,14 +1062,14 @@ function receiveDown(
   witnessed: boolean,
 ): void {
   const { state } = x
-  const x2 = valueAt(state.filters, group, '406:13').exchange
+  const x2 = valueAt(state.filters, group, '398:13').exchange
   if (!x.asked(59, same(stamp, x2.at) && isUndecided(x, group))) return // no decision is pending
   state.filters = x.wrote(
     60,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '408:5'), {
+      alter(valueAt(state.filters, group, '400:5'), {
         exchange: alter(x2, {
           down: union(x2.down, nodes),
           witnessed: union(x2.witnessed, witnessed ? nodes : emptySet<NodeId>()),
@@ -1096,28 +1096,8 @@ function company(x: ViewFilterReading): SortedSet<NodeId> {
   return firstFilter(x).company
 }
 
-function steady(x: ViewFilterReading): boolean {
-  return firstFilter(x).steady
-}
-
 function pending(x: ViewFilterReading): List<string> {
   return firstFilter(x).pending
-}
-
-function position(x: ViewFilterReading): number {
-  return firstFilter(x).position
-}
-
-function atOfViewFilter(x: ViewFilterReading): Stamp {
-  return firstFilter(x).exchange.at
-}
-
-function reports(x: ViewFilterReading): SortedMap<NodeId, Report> {
-  return firstFilter(x).exchange.reports
-}
-
-function named(x: ViewFilterReading): NodeId | null {
-  return firstFilter(x).exchange.named
 }
 
 function reason(x: ViewFilterReading): Reason {
@@ -1129,40 +1109,13 @@ function reason(x: ViewFilterReading): Reason {
   return 'Nobody'
 }
 
-function next(x: ViewFilterReading): View | null {
-  const it = firstFilter(x).stage
-  if (it.kind === 'Storing') {
-    const { coming } = it
-    return coming
-  }
-  return null
-}
-
-function ready(x: ViewFilterReading): SortedSet<NodeId> {
-  const it = firstFilter(x).stage
-  if (it.kind === 'Storing') {
-    const { ready: stored } = it
-    return stored
-  }
-  return emptySet<NodeId>()
-}
-
-function cause(x: ViewFilterReading): Cause {
-  const it = firstFilter(x).stage
-  if (it.kind === 'Storing') {
-    const { cause: why } = it
-    return why
-  }
-  return 'WasBehind'
-}
-
 function memoryOf({ state }: ViewFilterReading, group: string): Memory | null {
   return group === '' ? state.memory : get(state.memories, group)
 }
 
 function isUndecided({ state }: ViewFilterReading, group: string): boolean {
-  return same(valueAt(state.filters, group, '151:39').stage, Reporting$({ kind: 'Reporting' })) ||
-    valueAt(state.filters, group, '151:76').stage.kind === 'Halted'
+  return same(valueAt(state.filters, group, '143:39').stage, Reporting$({ kind: 'Reporting' })) ||
+    valueAt(state.filters, group, '143:76').stage.kind === 'Halted'
 }
 
 /** Any two quorums must share a node that stores views, so a majority of the participants is required too. */
@@ -1231,59 +1184,59 @@ const sites: readonly Site[] = [
   /* 5 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 67, column: 23, text: 'filters[group].pending := drop(f.pending, 1)', field: 'filters' },
   /* 6 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 73, column: 8, text: 'filters[group].pending != []' },
   /* 7 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 74, column: 5, text: 'filters[group].pending := []', field: 'filters' },
-  /* 8 */ { kind: 'assign', file, line: 134, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
-  /* 9 */ { kind: 'when', file, line: 135, column: 10, text: 'group == ""', reason: 'it is a further group' },
-  /* 10 */ { kind: 'assign', file, line: 137, column: 20, text: 'become Exchanging', field: 'phase' },
-  /* 11 */ { kind: 'assign', file, line: 138, column: 20, text: 'become Blocked', field: 'phase' },
-  /* 12 */ { kind: 'assign', file, line: 139, column: 30, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 140, column: 12, text: 'become Stable', field: 'phase' },
-  /* 14 */ { kind: 'if', file, line: 148, column: 8, text: 'group == ""' },
-  /* 15 */ { kind: 'assign', file, line: 148, column: 22, text: 'memory := Some(latest)', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 148, column: 54, text: 'memories[group] := latest', field: 'memories' },
-  /* 17 */ { kind: 'assign', file, line: 155, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
-  /* 18 */ { kind: 'assign', file, line: 163, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
-  /* 19 */ { kind: 'when', file, line: 170, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 20 */ { kind: 'assign', file, line: 171, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
-  /* 21 */ { kind: 'assign', file, line: 172, column: 5, text: 'filters[group].position := 0', field: 'filters' },
-  /* 22 */ { kind: 'when', file, line: 178, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 23 */ { kind: 'when', file, line: 185, column: 10, text: 'not config.uniqueQuorum and downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
-  /* 24 */ { kind: 'when', file, line: 192, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
-  /* 25 */ { kind: 'if', file, line: 196, column: 12, text: 'filters[group].stage != Halted(why)' },
-  /* 26 */ { kind: 'assign', file, line: 201, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
-  /* 27 */ { kind: 'if', file, line: 204, column: 12, text: 'not config.uniqueQuorum' },
-  /* 28 */ { kind: 'assign', file, line: 204, column: 38, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
-  /* 29 */ { kind: 'if', file, line: 205, column: 12, text: 'config.awaitsSaves' },
-  /* 30 */ { kind: 'assign', file, line: 206, column: 11, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))', field: 'unsavedViews' },
-  /* 31 */ { kind: 'assign', file, line: 224, column: 5, text: 'filters[group].resigned := {}', field: 'filters' },
-  /* 32 */ { kind: 'if', file, line: 226, column: 8, text: 'get(coming.members, self) == Some(f.incarnation)' },
-  /* 33 */ { kind: 'assign', file, line: 227, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
-  /* 34 */ { kind: 'if', file, line: 230, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
-  /* 35 */ { kind: 'assign', file, line: 231, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
-  /* 36 */ { kind: 'if', file, line: 234, column: 15, text: 'f.standing == Active' },
-  /* 37 */ { kind: 'when', file, line: 256, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
-  /* 38 */ { kind: 'assign', file, line: 257, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
-  /* 39 */ { kind: 'if', file, line: 258, column: 8, text: 'members != {}' },
-  /* 40 */ { kind: 'assign', file, line: 262, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
-  /* 41 */ { kind: 'assign', file, line: 263, column: 5, text: 'filters[group].position := 0', field: 'filters' },
-  /* 42 */ { kind: 'assign', file, line: 305, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
-  /* 43 */ { kind: 'assign', file, line: 306, column: 5, text: 'early := None', field: 'early' },
-  /* 44 */ { kind: 'assign', file, line: 309, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
-  /* 45 */ { kind: 'when', file, line: 368, column: 10, text: 'filters[group].view is Some(v) and get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
-  /* 46 */ { kind: 'when', file, line: 368, column: 45, text: 'get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
-  /* 47 */ { kind: 'assign', file, line: 370, column: 5, text: 'filters[group].resigned := filters[group].resigned + { peer }', field: 'filters' },
-  /* 48 */ { kind: 'when', file, line: 374, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
-  /* 49 */ { kind: 'when', file, line: 375, column: 10, text: 'isUndecided(group)', reason: 'decided' },
-  /* 50 */ { kind: 'assign', file, line: 376, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
-  /* 51 */ { kind: 'when', file, line: 381, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
-  /* 52 */ { kind: 'when', file, line: 382, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
-  /* 53 */ { kind: 'if', file, line: 384, column: 8, text: 'members subset ready' },
-  /* 54 */ { kind: 'assign', file, line: 387, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
-  /* 55 */ { kind: 'when', file, line: 396, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
-  /* 56 */ { kind: 'if', file, line: 397, column: 8, text: 'who in contenders(f.stage)' },
-  /* 57 */ { kind: 'if', file, line: 399, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
-  /* 58 */ { kind: 'assign', file, line: 400, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
-  /* 59 */ { kind: 'when', file, line: 407, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
-  /* 60 */ { kind: 'assign', file, line: 408, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
+  /* 8 */ { kind: 'assign', file, line: 126, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
+  /* 9 */ { kind: 'when', file, line: 127, column: 10, text: 'group == ""', reason: 'it is a further group' },
+  /* 10 */ { kind: 'assign', file, line: 129, column: 20, text: 'become Exchanging', field: 'phase' },
+  /* 11 */ { kind: 'assign', file, line: 130, column: 20, text: 'become Blocked', field: 'phase' },
+  /* 12 */ { kind: 'assign', file, line: 131, column: 30, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 132, column: 12, text: 'become Stable', field: 'phase' },
+  /* 14 */ { kind: 'if', file, line: 140, column: 8, text: 'group == ""' },
+  /* 15 */ { kind: 'assign', file, line: 140, column: 22, text: 'memory := Some(latest)', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 140, column: 54, text: 'memories[group] := latest', field: 'memories' },
+  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
+  /* 18 */ { kind: 'assign', file, line: 155, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
+  /* 19 */ { kind: 'when', file, line: 162, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 20 */ { kind: 'assign', file, line: 163, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
+  /* 21 */ { kind: 'assign', file, line: 164, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 22 */ { kind: 'when', file, line: 170, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 23 */ { kind: 'when', file, line: 177, column: 10, text: 'not config.uniqueQuorum and downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
+  /* 24 */ { kind: 'when', file, line: 184, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
+  /* 25 */ { kind: 'if', file, line: 188, column: 12, text: 'filters[group].stage != Halted(why)' },
+  /* 26 */ { kind: 'assign', file, line: 193, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
+  /* 27 */ { kind: 'if', file, line: 196, column: 12, text: 'not config.uniqueQuorum' },
+  /* 28 */ { kind: 'assign', file, line: 196, column: 38, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
+  /* 29 */ { kind: 'if', file, line: 197, column: 12, text: 'config.awaitsSaves' },
+  /* 30 */ { kind: 'assign', file, line: 198, column: 11, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))', field: 'unsavedViews' },
+  /* 31 */ { kind: 'assign', file, line: 216, column: 5, text: 'filters[group].resigned := {}', field: 'filters' },
+  /* 32 */ { kind: 'if', file, line: 218, column: 8, text: 'get(coming.members, self) == Some(f.incarnation)' },
+  /* 33 */ { kind: 'assign', file, line: 219, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
+  /* 34 */ { kind: 'if', file, line: 222, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
+  /* 35 */ { kind: 'assign', file, line: 223, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
+  /* 36 */ { kind: 'if', file, line: 226, column: 15, text: 'f.standing == Active' },
+  /* 37 */ { kind: 'when', file, line: 248, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
+  /* 38 */ { kind: 'assign', file, line: 249, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
+  /* 39 */ { kind: 'if', file, line: 250, column: 8, text: 'members != {}' },
+  /* 40 */ { kind: 'assign', file, line: 254, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
+  /* 41 */ { kind: 'assign', file, line: 255, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 42 */ { kind: 'assign', file, line: 297, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
+  /* 43 */ { kind: 'assign', file, line: 298, column: 5, text: 'early := None', field: 'early' },
+  /* 44 */ { kind: 'assign', file, line: 301, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
+  /* 45 */ { kind: 'when', file, line: 360, column: 10, text: 'filters[group].view is Some(v) and get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
+  /* 46 */ { kind: 'when', file, line: 360, column: 45, text: 'get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
+  /* 47 */ { kind: 'assign', file, line: 362, column: 5, text: 'filters[group].resigned := filters[group].resigned + { peer }', field: 'filters' },
+  /* 48 */ { kind: 'when', file, line: 366, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 49 */ { kind: 'when', file, line: 367, column: 10, text: 'isUndecided(group)', reason: 'decided' },
+  /* 50 */ { kind: 'assign', file, line: 368, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
+  /* 51 */ { kind: 'when', file, line: 373, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 52 */ { kind: 'when', file, line: 374, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
+  /* 53 */ { kind: 'if', file, line: 376, column: 8, text: 'members subset ready' },
+  /* 54 */ { kind: 'assign', file, line: 379, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
+  /* 55 */ { kind: 'when', file, line: 388, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
+  /* 56 */ { kind: 'if', file, line: 389, column: 8, text: 'who in contenders(f.stage)' },
+  /* 57 */ { kind: 'if', file, line: 391, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
+  /* 58 */ { kind: 'assign', file, line: 392, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
+  /* 59 */ { kind: 'when', file, line: 399, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
+  /* 60 */ { kind: 'assign', file, line: 400, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
   /* 61 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 12, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
   /* 62 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 13, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
   /* 63 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 14, column: 5, text: 'filters[group] := filters[group] with { incarnation: incarnation, standing: Clean, view: None, company: {}, steady: false }', field: 'filters' },
@@ -1298,45 +1251,45 @@ const sites: readonly Site[] = [
   /* 72 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 55, column: 7, text: 'filters[group].pending := append(f.pending, body)', field: 'filters' },
   /* 73 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 12, text: 'f.view is Some(v) and isInView(f) and not closing', reason: 'it waits for the next view' },
   /* 74 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 34, text: 'isInView(f) and not closing', reason: 'it waits for the next view' },
-  /* 75 */ { kind: 'when', file, line: 216, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
-  /* 76 */ { kind: 'assign', file, line: 218, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
-  /* 77 */ { kind: 'when', file, line: 219, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
-  /* 78 */ { kind: 'when', file, line: 219, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
-  /* 79 */ { kind: 'when', file, line: 242, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 80 */ { kind: 'assign', file, line: 243, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 81 */ { kind: 'if', file, line: 244, column: 8, text: 'config.enabled' },
-  /* 82 */ { kind: 'assign', file, line: 244, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
-  /* 83 */ { kind: 'where', file, line: 245, column: 30, text: 'memoryOwner != ""' },
-  /* 84 */ { kind: 'assign', file, line: 246, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
-  /* 85 */ { kind: 'assign', file, line: 247, column: 7, text: 'memory := None', field: 'memory' },
-  /* 86 */ { kind: 'if', file, line: 249, column: 8, text: 'config.firstName in memories' },
-  /* 87 */ { kind: 'assign', file, line: 249, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
-  /* 88 */ { kind: 'assign', file, line: 250, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
-  /* 89 */ { kind: 'assign', file, line: 251, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
-  /* 90 */ { kind: 'when', file, line: 270, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 91 */ { kind: 'assign', file, line: 271, column: 5, text: 'closing := true', field: 'closing' },
-  /* 92 */ { kind: 'assign', file, line: 273, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
-  /* 93 */ { kind: 'when', file, line: 277, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 94 */ { kind: 'assign', file, line: 278, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
-  /* 95 */ { kind: 'assign', file, line: 283, column: 5, text: 'filterRing := ring', field: 'filterRing' },
-  /* 96 */ { kind: 'assign', file, line: 284, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
-  /* 97 */ { kind: 'assign', file, line: 285, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
-  /* 98 */ { kind: 'assign', file, line: 286, column: 5, text: 'closing := false', field: 'closing' },
-  /* 99 */ { kind: 'assign', file, line: 287, column: 5, text: 'downNodes := {}', field: 'downNodes' },
-  /* 100 */ { kind: 'assign', file, line: 288, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 101 */ { kind: 'where', file, line: 289, column: 34, text: 'result.ring == ring' },
-  /* 102 */ { kind: 'assign', file, line: 294, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
-  /* 103 */ { kind: 'when', file, line: 295, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
-  /* 104 */ { kind: 'if', file, line: 300, column: 10, text: 'verdict != before and isUndecided(group)' },
-  /* 105 */ { kind: 'when', file, line: 324, column: 10, text: '(config.enabled or config.opens) and not nodes - ringNodes subset downNodes', reason: 'no group can wait for these nodes' },
-  /* 106 */ { kind: 'assign', file, line: 326, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
-  /* 107 */ { kind: 'when', file, line: 334, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
-  /* 108 */ { kind: 'when', file, line: 334, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
-  /* 109 */ { kind: 'when', file, line: 336, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
-  /* 110 */ { kind: 'when', file, line: 349, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 111 */ { kind: 'if', file, line: 350, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
-  /* 112 */ { kind: 'when', file, line: 351, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
-  /* 113 */ { kind: 'if', file, line: 360, column: 12, text: 'peer == self and which == filters[group].incarnation' },
+  /* 75 */ { kind: 'when', file, line: 208, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
+  /* 76 */ { kind: 'assign', file, line: 210, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
+  /* 77 */ { kind: 'when', file, line: 211, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 78 */ { kind: 'when', file, line: 211, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 79 */ { kind: 'when', file, line: 234, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 80 */ { kind: 'assign', file, line: 235, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 81 */ { kind: 'if', file, line: 236, column: 8, text: 'config.enabled' },
+  /* 82 */ { kind: 'assign', file, line: 236, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
+  /* 83 */ { kind: 'where', file, line: 237, column: 30, text: 'memoryOwner != ""' },
+  /* 84 */ { kind: 'assign', file, line: 238, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
+  /* 85 */ { kind: 'assign', file, line: 239, column: 7, text: 'memory := None', field: 'memory' },
+  /* 86 */ { kind: 'if', file, line: 241, column: 8, text: 'config.firstName in memories' },
+  /* 87 */ { kind: 'assign', file, line: 241, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
+  /* 88 */ { kind: 'assign', file, line: 242, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
+  /* 89 */ { kind: 'assign', file, line: 243, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
+  /* 90 */ { kind: 'when', file, line: 262, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 91 */ { kind: 'assign', file, line: 263, column: 5, text: 'closing := true', field: 'closing' },
+  /* 92 */ { kind: 'assign', file, line: 265, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
+  /* 93 */ { kind: 'when', file, line: 269, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 94 */ { kind: 'assign', file, line: 270, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
+  /* 95 */ { kind: 'assign', file, line: 275, column: 5, text: 'filterRing := ring', field: 'filterRing' },
+  /* 96 */ { kind: 'assign', file, line: 276, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
+  /* 97 */ { kind: 'assign', file, line: 277, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
+  /* 98 */ { kind: 'assign', file, line: 278, column: 5, text: 'closing := false', field: 'closing' },
+  /* 99 */ { kind: 'assign', file, line: 279, column: 5, text: 'downNodes := {}', field: 'downNodes' },
+  /* 100 */ { kind: 'assign', file, line: 280, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 101 */ { kind: 'where', file, line: 281, column: 34, text: 'result.ring == ring' },
+  /* 102 */ { kind: 'assign', file, line: 286, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 103 */ { kind: 'when', file, line: 287, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
+  /* 104 */ { kind: 'if', file, line: 292, column: 10, text: 'verdict != before and isUndecided(group)' },
+  /* 105 */ { kind: 'when', file, line: 316, column: 10, text: '(config.enabled or config.opens) and not nodes - ringNodes subset downNodes', reason: 'no group can wait for these nodes' },
+  /* 106 */ { kind: 'assign', file, line: 318, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
+  /* 107 */ { kind: 'when', file, line: 326, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
+  /* 108 */ { kind: 'when', file, line: 326, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
+  /* 109 */ { kind: 'when', file, line: 328, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
+  /* 110 */ { kind: 'when', file, line: 341, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 111 */ { kind: 'if', file, line: 342, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
+  /* 112 */ { kind: 'when', file, line: 343, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 113 */ { kind: 'if', file, line: 352, column: 12, text: 'peer == self and which == filters[group].incarnation' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {

@@ -565,23 +565,3 @@ export function formerOperations(cib: Cib, name2: string): List<Operation> {
   ) ??
     List.of<Operation>()
 }
-
-// The serialised names, for programs that import them.
-export type Sort = ResourceVariant
-export const SortShape = ResourceVariantShape
-export type Outcome = OpHistoryEntry
-export const OutcomeShape = OpHistoryEntryShape
-export type Change = ParameterChange
-export const ChangeShape = ParameterChangeShape
-export type Failures = FailCountEntry
-export const FailuresShape = FailCountEntryShape
-export type Peer = NodeStateEntry
-export const PeerShape = NodeStateEntryShape
-export type Party = ColocationSide
-export const PartyShape = ColocationSideShape
-export type Colocation = ColocationConstraint
-export const ColocationShape = ColocationConstraintShape
-export type Strength = OrderKind
-export const StrengthShape = OrderKindShape
-export type Among = SetOrder
-export const AmongShape = SetOrderShape

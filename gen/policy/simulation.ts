@@ -66,7 +66,3 @@ export function executionOrder(actions: List<SimulatedAction>): List<number> {
   }
   return order
 }
-
-// The serialised names, for programs that import them.
-export type Cue = SimulatedAction
-export const CueShape = SimulatedActionShape

@@ -982,39 +982,3 @@ export function assignedNodeOf(work: SchedulerState, r: number): number | null {
   const all = assignedNodesOf(work, r)
   return size(all) === 1 ? itemAt(all, 0, '462:38') : null
 }
-
-// The serialised names, for programs that import them.
-export type Policy = NoQuorumPolicy
-export const PolicyShape = NoQuorumPolicyShape
-export type Placement = PlacementStrategy
-export const PlacementShape = PlacementStrategyShape
-export type Reach = NodeKind
-export const ReachShape = NodeKindShape
-export type Host = SchedulerNode
-export const HostShape = SchedulerNodeShape
-export type Need = Requires
-export const NeedShape = RequiresShape
-export type Key = ActionKey
-export const KeyShape = ActionKeyShape
-export type Event = NodeActionKey
-export const EventShape = NodeActionKeyShape
-export type Bond = OrderingFlag
-export const BondShape = OrderingFlagShape
-export type Tie = ActionRelation
-export const TieShape = ActionRelationShape
-export type End = OrderingEnd
-export const EndShape = OrderingEndShape
-export type Spot = LocationScores
-export const SpotShape = LocationScoresShape
-export type Pull = ResolvedColocation
-export const PullShape = ResolvedColocationShape
-export type Shown = ScoreSnapshot
-export const ShownShape = ScoreSnapshotShape
-export type Chosen = PromotionChoice
-export const ChosenShape = PromotionChoiceShape
-export type Reason = ScoreReason
-export const ReasonShape = ScoreReasonShape
-export type Shift = ScoreChange
-export const ShiftShape = ScoreChangeShape
-export type Work_ = SchedulerState
-export const WorkShape = SchedulerStateShape

@@ -297,11 +297,3 @@ export function textValue(values: SortedMap<string, Value>, name2: string, other
   if (v !== null) return v.text
   return otherwise
 }
-
-// The serialised names, for programs that import them.
-export type Kind = ComparisonType
-export const KindShape = ComparisonTypeShape
-export type About = RuleContext
-export const AboutShape = RuleContextShape
-export type Block = NameValueSet
-export const BlockShape = NameValueSetShape

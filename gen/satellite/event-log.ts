@@ -254,7 +254,3 @@ export function isSentBy(event: LogEvent, satellite: NodeId): boolean {
   }
   return false
 }
-
-// The serialised names, for programs that import them.
-export type News = LogEvent
-export const NewsShape = LogEventShape

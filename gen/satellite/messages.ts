@@ -518,25 +518,3 @@ export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> 
     ),
   )
 }
-
-// The serialised names, for programs that import them.
-export type Whose = Ownership
-export const WhoseShape = OwnershipShape
-export type Known = SatelliteEntry
-export const KnownShape = SatelliteEntryShape
-export type Knowledge = SatelliteTable
-export const KnowledgeShape = SatelliteTableShape
-export type Stance = SyncReport
-export const StanceShape = SyncReportShape
-export type Report = LegacyReport
-export const ReportShape = LegacyReportShape
-export type Reported = LegacyEntry
-export const ReportedShape = LegacyEntryShape
-export type Arrival = Handshake
-export const ArrivalShape = HandshakeShape
-export type Word = ParentMessage
-export const WordShape = ParentMessageShape
-export type Tell = ParentMulticast
-export const TellShape = ParentMulticastShape
-export type Told = ParentDeliver
-export const ToldShape = ParentDeliverShape

@@ -92,7 +92,3 @@ export function betterParent(
     return null
   }
 }
-
-// The serialised names, for programs that import them.
-export type Room = ParentLoads
-export const RoomShape = ParentLoadsShape

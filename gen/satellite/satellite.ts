@@ -1165,29 +1165,3 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Place = SequenceNumber
-export const PlaceShape = SequenceNumberShape
-export type Saying = NumberedMessage
-export const SayingShape = NumberedMessageShape
-export type Debt = OutboxState
-export const DebtShape = OutboxStateShape
-export type Stamp = MessageId
-export const StampShape = MessageIdShape
-export type Taken = SessionRefused
-export const TakenShape = SessionRefusedShape
-export type Down = Downstream
-export const DownShape = DownstreamShape
-export type Roster = GroupSnapshot
-export const RosterShape = GroupSnapshotShape
-export type Mark = Watermark
-export const MarkShape = WatermarkShape
-export type Up = Upstream
-export const UpShape = UpstreamShape
-export type Owes = OutboxReport
-export const OwesShape = OutboxReportShape
-export type Ahead = StaleEpoch
-export const AheadShape = StaleEpochShape
-export type Steering = SatelliteCommand
-export const SteeringShape = SatelliteCommandShape

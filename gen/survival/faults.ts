@@ -736,7 +736,3 @@ export function asProbe(o: OpHistoryEntry, active: boolean): OpHistoryEntry {
       })
     : o
 }
-
-// The serialised names, for programs that import them.
-export type Site_ = FixedSetup
-export const SiteShape = FixedSetupShape

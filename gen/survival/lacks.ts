@@ -506,9 +506,3 @@ export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
     '280:1',
   )
 }
-
-// The serialised names, for programs that import them.
-export type Bar = NodeObstacle
-export const BarShape = NodeObstacleShape
-export type Lack = Outage
-export const LackShape = OutageShape

@@ -361,9 +361,3 @@ export function minimumFaults(violation: Violation, events: List<Event>): number
     ? 2
     : 0
 }
-
-// The serialised names, for programs that import them.
-export type Finish = ReactionEnd
-export const FinishShape = ReactionEndShape
-export type Scene = ReactionResult
-export const SceneShape = ReactionResultShape

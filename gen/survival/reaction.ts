@@ -617,11 +617,3 @@ export function withFailCount(history: NodeHistory, name2: string, count: number
     failures: new List<FailCountEntry>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
   })
 }
-
-// The serialised names, for programs that import them.
-export type Copy = ResourceOnNode
-export const CopyShape = ResourceOnNodeShape
-export type Request = FencingRequest
-export const RequestShape = FencingRequestShape
-export type Round = TransitionResult
-export const RoundShape = TransitionResultShape

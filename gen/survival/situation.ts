@@ -194,7 +194,3 @@ export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): 
   }
   return node
 }
-
-// The serialised names, for programs that import them.
-export type Situation = ClusterState
-export const SituationShape = ClusterStateShape

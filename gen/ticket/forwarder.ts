@@ -276,7 +276,3 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Errand = PendingCommand
-export const ErrandShape = PendingCommandShape

@@ -587,13 +587,3 @@ export const DelegateShape: RecordShape = {
     { name: 'term', shape: { kind: 'int' } },
   ],
 }
-
-// The serialised names, for programs that import them.
-export type Keeping = Protocol
-export const KeepingShape = ProtocolShape
-export type Standing = CandidacyChanged
-export const StandingShape = CandidacyChangedShape
-export type Consult = CheckEligibility
-export const ConsultShape = CheckEligibilityShape
-export type Consulted = EligibilityChecked
-export const ConsultedShape = EligibilityCheckedShape

@@ -729,9 +729,3 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
-
-// The serialised names, for programs that import them.
-export type Greet = SendHello
-export const GreetShape = SendHelloShape
-export type Acquainted = SessionProved
-export const AcquaintedShape = SessionProvedShape

@@ -374,9 +374,3 @@ export const Sync: Machine<SyncConfig, SyncState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
-
-// The serialised names, for programs that import them.
-export type Speak = SyncTurn
-export const SpeakShape = SyncTurnShape
-export type Said = TurnQueued
-export const SaidShape = TurnQueuedShape

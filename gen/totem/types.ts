@@ -635,11 +635,3 @@ export const RegularShape: RecordShape = {
   tag: true,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
-
-// The serialised names, for programs that import them.
-export type FragmentPlace = FragmentPosition
-export const FragmentPlaceShape = FragmentPositionShape
-export type Mcasted = SequencedMessage
-export const McastedShape = SequencedMessageShape
-export type Moved = TransitionalInstalled
-export const MovedShape = TransitionalInstalledShape

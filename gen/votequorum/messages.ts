@@ -566,7 +566,3 @@ export function deviceFits(s: Settings_): boolean {
   if (v === null) return false
   return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '128:20') >= 2)
 }
-
-// The serialised names, for programs that import them.
-export type Standing = NodeRecord
-export const StandingShape = NodeRecordShape

@@ -119,16 +119,8 @@ machine ViewFilter {
   fn standing(): Standing = firstFilter().standing
   fn view(): View? = firstFilter().view
   fn company(): set<Node> = firstFilter().company
-  fn steady(): bool = firstFilter().steady
   fn pending(): list<text> = firstFilter().pending
-  fn position(): int = firstFilter().position
-  fn at(): Stamp = firstFilter().exchange.at
-  fn reports(): map<Node, Report> = firstFilter().exchange.reports
-  fn named(): Node? = firstFilter().exchange.named
   fn reason(): Reason = if firstFilter().stage is Halted(why) then why else Nobody
-  fn next(): View? = if firstFilter().stage is Storing(coming, _, _, _) then Some(coming) else None
-  fn ready(): set<Node> = if firstFilter().stage is Storing(_, stored, _, _) then stored else {}
-  fn cause(): Cause = if firstFilter().stage is Storing(_, _, why, _) then why else WasBehind
 
   routine enter(group: text, stage: FilterStage) {
     filters[group].stage := stage

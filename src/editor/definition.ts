@@ -27,7 +27,7 @@ interface NameContext {
 /** Finds the declaration that the name under the cursor refers to. */
 export function definitionOf(cursor: Cursor): Declaration | undefined {
   const { source, name, around } = cursor
-  // Linking may replace a name's `text` by its serialised name or the target of an alias. `name.source` is then the name as written.
+  // Linking may replace a name's `text` by its serialised name. `name.source` is then the name as written.
   const named = modulesFrom(cursor)
     .flatMap(declarationsOf)
     .filter(one => one.name.text === name.text || one.name.source === name.text)

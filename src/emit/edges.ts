@@ -1,4 +1,3 @@
-import type { Declared } from '../core/shape.ts'
 import { sourceNameOf } from '../core/source-names.ts'
 import { statementsIn } from '../lang/interpret/walk.ts'
 import type { TBlock, TMachine, TRoutine } from '../lang/typed.ts'
@@ -14,7 +13,7 @@ interface Edge {
  * The static phase graph. It has an edge from every phase of a handler to every phase that the handler, or a routine that it calls,
  * may enter. Guards are ignored, so some edges may be infeasible.
  */
-export function edgesOf(machine: TMachine, nameOf: (input: Declared) => string = sourceNameOf): Edge[] {
+export function edgesOf(machine: TMachine): Edge[] {
   const found = new Map<string, { from: string; to: string; inputs: string[] }>()
   for (const handler of machine.handlers) {
     // A machine starts once, in its first phase.
@@ -22,7 +21,7 @@ export function edgesOf(machine: TMachine, nameOf: (input: Declared) => string =
     for (const to of targetPhases(handler.body)) {
       for (const from of phases) {
         const edge = found.get(`${from} ${to}`) ?? { from, to, inputs: [] }
-        const input = handler.shape ? nameOf(handler.shape) : handler.input
+        const input = handler.shape ? sourceNameOf(handler.shape) : handler.input
         if (!edge.inputs.includes(input)) edge.inputs.push(input)
         found.set(`${from} ${to}`, edge)
       }

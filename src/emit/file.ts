@@ -2,6 +2,7 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Declared, Shape } from '../core/shape.ts'
 import { sourceNameOf } from '../core/source-names.ts'
 import { callsIn, expressionsOf } from '../lang/interpret/walk.ts'
+import { isLibrary } from '../lang/library.ts'
 import type { Slot, TExpr, TFn, TMachine, TModule, TProgram, TRoutine } from '../lang/typed.ts'
 import type { Doc } from './layout.ts'
 import { coreModules, Names, partials, reserved } from './names.ts'
@@ -30,7 +31,7 @@ export class Context {
     }
   }
 
-  /** Whether the output is Muster's own gen/. That of a project keeps its released form, so that `gen --check` passes after an upgrade. */
+  /** Whether the output is Muster's own gen/. */
   get isShipped(): boolean {
     return this.types && this.project === undefined
   }
@@ -70,35 +71,22 @@ export class Context {
 interface Exports {
   readonly names: Names
   readonly of: ReadonlyMap<unknown, string>
-  /** For each type and shape that has two names, the one under which it was released. */
-  readonly released: ReadonlyMap<string, string>
 }
 
 function exportsOf(module: TModule, context: Context): Exports {
   const names = new Names(reserved)
   const of = new Map<unknown, string>()
-  for (const type of module.types) {
-    of.set(type.shape, names.claim(type.name))
-    of.set(`shape ${type.name}`, names.claim(`${type.name}Shape`))
+  // A project imports the types of the library from Muster's own gen/.
+  const hasSourceNames = context.isShipped || (context.project !== undefined && isLibrary(module))
+  for (const { name, shape } of module.types) {
+    const wanted = hasSourceNames && 'name' in shape && shape.name === name ? sourceNameOf(shape) : name
+    of.set(shape, names.claim(wanted))
+    of.set(`shape ${name}`, names.claim(`${wanted}Shape`))
   }
   for (const one of module.consts) of.set(`const ${one.name}`, names.claim(one.name))
   for (const fn of module.fns) of.set(fn, names.claim(fn.name))
   for (const one of module.machines) of.set(one, names.claim(one.name, `${one.name}Machine`))
-  // The serialised names are claimed first, so that the released exports keep their meaning.
-  const released = new Map<string, string>()
-  for (const { name, shape } of module.types) {
-    const source = 'name' in shape && shape.name === name ? context.nameOf(shape) : name
-    if (source === name) continue
-    for (const [key, wanted] of [
-      [shape, source],
-      [`shape ${name}`, `${source}Shape`],
-    ] as const) {
-      const claimed = names.claim(wanted)
-      released.set(claimed, of.get(key) as string)
-      of.set(key, claimed)
-    }
-  }
-  return { names, of, released }
+  return { names, of }
 }
 
 /** One generated file: its top-level names, and what it imports. */
@@ -234,10 +222,9 @@ export class File {
     return maker.name
   }
 
-  /** The origin of a declaration, for its doc comment. Muster's own gen/ has no line numbers, which every edit above would change. */
+  /** The origin of a declaration, for its doc comment. It has no line number, which every edit above would change. */
   origin(span: Span, home: string = this.module.file): string | undefined {
     const file = span.file ?? home
-    if (!this.context.isShipped) return `${file}:${span.line}`
     return file === this.module.file ? undefined : file
   }
 

@@ -1,6 +1,5 @@
 import type { TProgram } from '../lang/typed.ts'
 import { emitHashes, hashTable } from './hashes.ts'
-import { libraryFiles } from './library.ts'
 import { banner, emitIndex, emitModule, generatedModules } from './module.ts'
 import { emitPage, pageNames } from './page.ts'
 import type { Project } from './specifier.ts'
@@ -11,8 +10,8 @@ export function generatedFiles(program: TProgram, project?: Project): Map<string
   const files = new Map<string, string>()
   for (const module of generatedModules(program, project))
     files.set(`${module.name}.ts`, emitModule(module, program, { types: true, project }))
-  if (!project) for (const [file, text] of [...tables(program), ...libraryFiles(program)]) files.set(file, text)
-  for (const { machine, name } of pageNames(program)) files.set(`${name}.md`, emitPage(machine, project))
+  if (!project) for (const [file, text] of tables(program)) files.set(file, text)
+  for (const { machine, name } of pageNames(program)) files.set(`${name}.md`, emitPage(machine))
   return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 

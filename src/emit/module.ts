@@ -7,7 +7,7 @@
 import { within } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
 import type { TExpr, TModule, TProgram, TStack } from '../lang/typed.ts'
-import { reExports, releasedNames } from './exports.ts'
+import { reExports } from './exports.ts'
 import { emitExpr } from './expr.ts'
 import { Body, Context, File } from './file.ts'
 import { documented, emitFn } from './functions.ts'
@@ -53,14 +53,12 @@ export function emitModule(
   const named = module.machines.map(machine => ({ machine, names: nameMachine(machine, file, alone) }))
   const types: Doc[] = [...typeDeclarations(file, module), ...shapeConstants(file, module)]
   const reExported = reExports(module, file.context)
-  const released = releasedNames(module, file.context)
   const parts: Doc[] = [
     ...(reExported.length > 0 ? [lines(reExported)] : []),
     ...constants(file, module),
     ...module.fns.filter(isValueFunction).map(fn => emitFn(fn, file, undefined, undefined)),
     ...named.flatMap(({ machine, names }) => emitMachine(machine, file, names)),
     ...stacks.map(stack => emitStack(stack, file)),
-    ...(released.length > 0 ? [lines(['// The serialised names, for programs that import them.', ...released])] : []),
   ]
   const head = lines([`// ${banner(module.file)}`, ...(options.project?.unchecked ? ['// @ts-nocheck'] : [])])
   return print(paragraphs([head, ...wholeFile(file, types, parts)]))

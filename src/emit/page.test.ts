@@ -38,22 +38,17 @@ describe('the page of a machine', () => {
   })
 
   test('lists the reaction to each input in each phase, and escapes vertical bars', () => {
-    const page = emitPage(machine, { ending: '.js', unchecked: false })
+    const page = emitPage(machine)
     expect(page).toContain(
-      '| `Hi` | message | [line 14](../spec/x.mu#L14) | ignored: open \\| broken | ignored: open \\| broken |',
+      '| `Hi` | message | [x.mu](../spec/x.mu) | ignored: open \\| broken | ignored: open \\| broken |',
     )
     expect(page).toContain(
-      '| `shut` | timer | ignored: nothing stands open | [line 18](../spec/x.mu#L18) | ignored: nothing stands open |',
+      '| `shut` | timer | ignored: nothing stands open | [x.mu](../spec/x.mu) | ignored: nothing stands open |',
     )
     expect(page).toContain('| `shut(n: int)` | `1s` to `config.wait` | Until it falls shut. |')
     expect(page).toContain('| `count` | `0..3` | `0` | on disk |  |')
-    expect(page).toContain('- no time ([line 7](../spec/x.mu#L7))')
+    expect(page).toContain('- no time ([x.mu](../spec/x.mu))')
     expect(page).toContain('  [*] --> Shut\n  Shut --> Open: Hi\n')
-  })
-
-  test("links to files and not to lines in Muster's own gen/", () => {
-    expect(emitPage(machine)).toContain('| `Hi` | message | [x.mu](../spec/x.mu) |')
-    expect(emitPage(machine)).not.toContain('#L')
   })
 
   test('is named after the machine, once', () => {

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Span } from '../core/diagnostic.ts'
-import type { Declared, RecordShape } from '../core/shape.ts'
+import type { RecordShape } from '../core/shape.ts'
 import { sourceNameOf } from '../core/source-names.ts'
 import { show } from '../lang/elaborate/types.ts'
 import { formatExpr } from '../lang/format.ts'
@@ -10,7 +10,6 @@ import type { Expr } from '../lang/tree.ts'
 import type { TField, TMachine, TProgram } from '../lang/typed.ts'
 import { edgesOf } from './edges.ts'
 import { banner } from './module.ts'
-import type { Project } from './specifier.ts'
 
 /** Each machine that runs, with the unique name of its page in gen/, without `.md`. */
 export function pageNames(program: TProgram): { readonly machine: TMachine; readonly name: string }[] {
@@ -28,47 +27,25 @@ export function pageNames(program: TProgram): { readonly machine: TMachine; read
 }
 
 /** The Markdown reference page of a machine: its phases, inputs, configuration, state, timers, messages and signals. */
-export function emitPage(machine: TMachine, project?: Project): string {
-  const style = project ? projectStyle(machine) : shippedStyle(machine)
+export function emitPage(machine: TMachine): string {
   const parts = [
     `<!-- ${banner(machine.file)} -->`,
     `# ${machine.name}`,
     ...(machine.doc.length > 0 ? [machine.doc.join('\n')] : []),
-    `A ${machine.kind} of ${style.home}.`,
-    ...diagram(machine, style),
-    ...inputs(machine, style),
-    ...configuration(machine, style),
-    ...state(machine, style),
-    ...timers(machine, style),
-    ...messagesAndSignals(machine, style),
+    `A ${machine.kind} of [${machine.file}](../${machine.file}).`,
+    ...diagram(machine),
+    ...inputs(machine),
+    ...configuration(machine),
+    ...state(machine),
+    ...timers(machine),
+    ...messagesAndSignals(machine),
   ]
   return `${parts.join('\n\n')}\n`
 }
 
-/** How a page refers to the spec. */
-interface Style {
-  /** A link from gen/ to the machine. */
-  readonly home: string
-  readonly link: (span: Span) => string
-  readonly nameOf: (declared: Declared) => string
-}
-
-/** Muster's own pages link to files and not to lines, so that an edit of a handler leaves them unchanged. */
-function shippedStyle({ file }: TMachine): Style {
-  return {
-    home: `[${file}](../${file})`,
-    link: span => `[${path.posix.basename(span.file ?? file)}](../${span.file ?? file})`,
-    nameOf: sourceNameOf,
-  }
-}
-
-/** The pages of a project keep their released form, so that `gen --check` passes after an upgrade. */
-function projectStyle({ file, span: { line } }: TMachine): Style {
-  return {
-    home: `[${file}:${line}](../${file}#L${line})`,
-    link: span => `[line ${span.line}](../${span.file ?? file}#L${span.line})`,
-    nameOf: declared => declared.name,
-  }
+/** Pages link to files and not to lines, so that an edit of a handler leaves them unchanged. */
+function link(machine: TMachine, { file = machine.file }: Span): string {
+  return `[${path.posix.basename(file)}](../${file})`
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -83,29 +60,29 @@ function section(title: string, head: readonly string[], rows: readonly (readonl
 
 const code = (text: string) => `\`${text}\``
 
-function diagram(machine: TMachine, style: Style): string[] {
+function diagram(machine: TMachine): string[] {
   if (machine.phases.length === 0) return []
-  const edges = edgesOf(machine, style.nameOf).map(edge => `  ${edge.from} --> ${edge.to}: ${edge.inputs.join(', ')}`)
+  const edges = edgesOf(machine).map(edge => `  ${edge.from} --> ${edge.to}: ${edge.inputs.join(', ')}`)
   const drawn = ['```mermaid', 'stateDiagram-v2', `  [*] --> ${machine.phases[0]}`, ...edges, '```']
   return ['## Phases', drawn.join('\n'), 'Every change of phase that the text allows; guards may rule some out.']
 }
 
-function inputs(machine: TMachine, style: Style): string[] {
+function inputs(machine: TMachine): string[] {
   const phases = machine.phases.length > 0 ? machine.phases : ['']
   const all = [
     ...machine.handlers.map(one => ({
       input: one.input,
-      name: one.shape ? style.nameOf(one.shape) : one.input,
+      name: one.shape ? sourceNameOf(one.shape) : one.input,
       start: memberIndex(machine, one),
       phases: one.phases,
-      cell: style.link(one.span),
+      cell: link(machine, one.span),
     })),
     ...machine.ignores.map(one => ({
       input: one.input,
-      name: style.nameOf(one.shape),
+      name: sourceNameOf(one.shape),
       start: memberIndex(machine, one),
       phases: one.phases,
-      cell: `ignored: ${one.reason ?? style.link(one.span)}`,
+      cell: `ignored: ${one.reason ?? link(machine, one.span)}`,
     })),
   ].sort((a, b) => a.start - b.start)
   const names = [...new Set(all.map(one => one.name))]
@@ -135,22 +112,22 @@ function meaning(field: TField): string {
   return field.doc.join(' ')
 }
 
-function configuration(machine: TMachine, style: Style): string[] {
+function configuration(machine: TMachine): string[] {
   const rows = machine.config.map(field => [
-    code(style.nameOf(field)),
-    code(show(field.shape, style.nameOf)),
+    code(sourceNameOf(field)),
+    code(show(field.shape, sourceNameOf)),
     initialText(machine, field.name, ['config']) || 'must be given',
     meaning(field),
   ])
-  const refused = machine.requires.map(one => `- ${one.reason} (${style.link(one.span)})`)
+  const refused = machine.requires.map(one => `- ${one.reason} (${link(machine, one.span)})`)
   const refusals = refused.length > 0 ? ['A configuration is refused with:', refused.join('\n')] : []
   return [...section('Configuration', ['setting', 'type', 'default', 'meaning'], rows), ...refusals]
 }
 
-function state(machine: TMachine, style: Style): string[] {
+function state(machine: TMachine): string[] {
   const rows = machine.state.map(field => [
-    code(style.nameOf(field)),
-    code(show(field.shape, style.nameOf)),
+    code(sourceNameOf(field)),
+    code(show(field.shape, sourceNameOf)),
     initialText(machine, field.name, ['state', 'durable']),
     field.durable ? 'on disk' : field.phases ? `in ${field.phases.join(', ')}` : 'in memory',
     meaning(field),
@@ -158,22 +135,22 @@ function state(machine: TMachine, style: Style): string[] {
   return section('State', ['field', 'type', 'at first', 'kept', 'meaning'], rows)
 }
 
-function timers(machine: TMachine, style: Style): string[] {
+function timers(machine: TMachine): string[] {
   const rows = machine.timers.map(timer => {
     const decl = machine.decl.parts.find(part => part.kind === 'timer' && part.name.text === timer.shape.name)
     const text = (expr: Expr | undefined) => (expr ? code(formatExpr(expr)) : '')
     const [least, most] = decl?.kind === 'timer' ? [text(decl.least), text(decl.most)] : ['', '']
-    return [code(signature(timer.shape, style)), most ? `${least} to ${most}` : least, timer.doc.join(' ')]
+    return [code(signature(timer.shape)), most ? `${least} to ${most}` : least, timer.doc.join(' ')]
   })
   return section('Timers', ['timer', 'fires after', 'meaning'], rows)
 }
 
-function signature(shape: RecordShape, style: Style): string {
-  if (shape.fields.length === 0) return style.nameOf(shape)
-  return `${style.nameOf(shape)}(${shape.fields.map(field => `${style.nameOf(field)}: ${show(field.shape, style.nameOf)}`).join(', ')})`
+function signature(shape: RecordShape): string {
+  if (shape.fields.length === 0) return sourceNameOf(shape)
+  return `${sourceNameOf(shape)}(${shape.fields.map(field => `${sourceNameOf(field)}: ${show(field.shape, sourceNameOf)}`).join(', ')})`
 }
 
-function messagesAndSignals(machine: TMachine, style: Style): string[] {
+function messagesAndSignals(machine: TMachine): string[] {
   const inputShapes = (input: 'message' | 'signal') => {
     const shapes = [...machine.handlers, ...machine.ignores].flatMap(one =>
       one.input === input && one.shape ? [one.shape] : [],
@@ -181,7 +158,7 @@ function messagesAndSignals(machine: TMachine, style: Style): string[] {
     return shapes.filter((shape, i) => shapes.indexOf(shape) === i)
   }
   const rows = (direction: string, shapes: readonly RecordShape[]) =>
-    shapes.map(shape => [direction, code(signature(shape, style))])
+    shapes.map(shape => [direction, code(signature(shape))])
   const all = [
     ...rows('receives', inputShapes('message')),
     ...rows('sends', machine.sends),

@@ -1,4 +1,3 @@
-import { isExported } from '../lang/aliases.ts'
 import { isLibrary, libraryModules } from '../lang/library.ts'
 import type { TProgram } from '../lang/typed.ts'
 
@@ -24,7 +23,7 @@ export function specifier(target: string, importer: string, { program, types, pr
     const name = target.slice('gen/'.length)
     const module = program.modules.get(name)
     const path = name.slice(libraryModules.length)
-    if (project && module && isLibrary(module)) return `muster-ha/${isExported(path) ? 'library' : 'generated'}/${path}`
+    if (project && module && isLibrary(module)) return `muster-ha/generated/${path}`
     return `${up || './'}${name}${ending}`
   }
   if (project) return 'muster-ha/generated'

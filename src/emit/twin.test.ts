@@ -190,7 +190,7 @@ const externs = ['encoded', 'decoded', 'sizeOf', 'cut', 'joined']
 const nobody = (name: string) => () => {
   throw new Breach(name, 'this extern function is not implemented here')
 }
-beforeAll(() => provideShipped(Object.fromEntries(externs.map(name => [`totempg.${name}`, nobody(name)]))))
+beforeAll(() => provideShipped('totem/totempg', Object.fromEntries(externs.map(name => [name, nobody(name)]))))
 afterAll(provideServices)
 
 function twins(program: TProgram): void {

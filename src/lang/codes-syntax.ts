@@ -104,7 +104,7 @@ export const syntaxCodes: Readonly<Record<string, CodeText>> = {
     title: '`use` after a declaration',
     explanation:
       'A file begins with what it uses from other modules, so that a reader sees at once what it depends on.',
-    wrong: 'signal Press\nuse types: Ring\n',
+    wrong: 'signal Press\nuse totem/types: Ring\n',
     right: 'signal Press\n',
   },
 }

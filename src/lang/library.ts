@@ -1,9 +1,8 @@
-import { aliased, type Qualified } from './aliases.ts'
 import type { SerialisedReference, SourceTree } from './elaborate/context.ts'
 import { bareTexts } from './elaborate/hash.ts'
 import { withExportsFollowed } from './exports.ts'
 import { withSerialisedNames } from './serialised.ts'
-import type { Ident, Item, Use } from './tree.ts'
+import type { Item, Use } from './tree.ts'
 
 // The prefix of Muster's own modules when a user's specs import them as a library.
 
@@ -41,43 +40,12 @@ export function linked(files: readonly SourceTree[], references: SerialisedRefer
   return [...library.map(one => pruned(one, needed)), ...own]
 }
 
-/** Where the table of aliases puts a name of the module that `use` names, as a path that `meanings` resolves. */
-export function aliasedUse(module: string, name: string): Qualified {
-  const prefix = module.startsWith(libraryModules) ? libraryModules : ''
-  const target = aliased({ module: module.slice(prefix.length), name })
-  return { module: prefix + target.module, name: target.name }
-}
-
 function resolved(file: SourceTree, modules: ReadonlyMap<string, SourceTree>): SourceTree {
-  const find = (path: string): SourceTree | undefined =>
-    candidateModules(path, file).flatMap(one => modules.get(one) ?? [])[0]
-  const uses = file.tree.uses.flatMap((use): Use[] => {
-    const named = find(use.module.text)
-    const home = named ?? find(aliasedUse(use.module.text, '').module)
-    const byModule = new Map<string, Ident[]>(
-      home || use.names.length === 0 ? [[home?.module ?? use.module.text, []]] : [],
-    )
-    for (const name of use.names) {
-      // An alias applies only where the name is missing, so the specs of earlier releases keep their meaning.
-      const alias = provides(named, name.text) ? undefined : aliasedUse(named?.module ?? use.module.text, name.text)
-      const target = alias && (modules.get(alias.module) ?? find(alias.module))
-      const applies = alias && target && provides(target, alias.name)
-      const module = (applies ? target : home)?.module ?? use.module.text
-      const now = applies && alias.name !== name.text ? { ...name, text: alias.name, source: name.text } : name
-      byModule.set(module, [...(byModule.get(module) ?? []), now])
-    }
-    return [...byModule].map(([text, names]) => ({ ...use, module: { ...use.module, text }, names }))
+  const uses = file.tree.uses.map((use): Use => {
+    const text = candidateModules(use.module.text, file).find(one => modules.has(one)) ?? use.module.text
+    return { ...use, module: { ...use.module, text } }
   })
   return { ...file, tree: { ...file.tree, uses } }
-}
-
-/** Whether a module declares or re-exports a name. */
-function provides(file: SourceTree | undefined, name: string): boolean {
-  const { items = [], uses = [] } = file?.tree ?? {}
-  return (
-    items.some(item => 'name' in item && (item.name.text === name || item.name.serialised === name)) ||
-    uses.some(use => use.exported && use.names.some(one => one.text === name))
-  )
 }
 
 type Library = Required<SourceTree>

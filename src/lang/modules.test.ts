@@ -99,12 +99,12 @@ scenario "s" on M { run ‹Go Push›(‹count n›: 1) at 1  fire ‹retry agai
     },
   )
 
-  test("give Muster's own types and tags the source names, and keep the serialised ones as exports", () => {
+  test("give Muster's own types and tags the source names", () => {
     const files = generatedFiles(programOf({ a: renamed(library) }))
     expect(files.get('a.ts')).toContain(
       "export type Go = Rec & { readonly kind: 'Push'; /** count */ readonly n: number }",
     )
-    expect(files.get('a.ts')).toContain('export type Push = Go\nexport const PushShape = GoShape\n')
+    expect(files.get('a.ts')).not.toMatch(/export (type Push|const PushShape)\b/)
     expect(files.get('tags.ts')).toContain("{\n  Dot: 'Speck',\n  Go: 'Push',\n  Ping: 'Knock',\n  retry: 'again',\n}")
     expect(files.get('mate.md')).toContain('| hears | `Go(count: int)` |')
   })

@@ -31,11 +31,8 @@ export function withSerialisedNames(
       ...use,
       names: use.names.map(name => {
         const declared = byModule.get(use.module.text)?.get(name.text)
-        const text = declared?.serialised ?? name.text
-        const written = name.source ?? name.text
-        if (!declared && written === text) return name
-        inScope.set(written, { ...name, text: declared?.text ?? written, serialised: text })
-        return name.source === undefined ? resolve(name, declared) : { ...name, text }
+        if (declared) inScope.set(name.text, declared)
+        return resolve(name, declared)
       }),
     }))
     const isPlain = inScope.size === 0 && !/\bas\s*["/]|\bpart\s/.test(file.text)
@@ -51,14 +48,9 @@ export function withSerialisedNames(
   })
 }
 
-/** A machine with one name has precedence, so that a new source name in the library changes no user's model. */
 function machinesIn(files: readonly SourceTree[]): Map<string, Ident> {
-  const machines = files
-    .flatMap(file => file.tree.items)
-    .filter(item => item.kind === 'machine' || item.kind === 'monitor')
-  const declared = declaredIn(machines)
-  for (const { name } of machines) if (name.serialised === undefined) declared.delete(name.text)
-  return declared
+  const items = files.flatMap(file => file.tree.items)
+  return declaredIn(items.filter(item => item.kind === 'machine' || item.kind === 'monitor'))
 }
 
 /** The declarations that have two names, by each of the two. */

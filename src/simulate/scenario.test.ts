@@ -20,7 +20,7 @@ const sources = readSources(shippedFolder())
 
 /** Plays scenarios over the shipped specs; each ends, or fails at a line of its own. */
 async function play(acts: string, head = 'on Three') {
-  const text = `use corosync/models/nodes: Three\nuse models/conf: Conf\nuse models/evs: Evs2\n\nscenario "s" ${head} {\n${acts}\n}\n`
+  const text = `use corosync/models/nodes: Three\nuse votequorum/models/conf: Conf\nuse totem/models/evs: Evs2\n\nscenario "s" ${head} {\n${acts}\n}\n`
   const { program, diagnostics } = await loadSources(
     closure(sources, [{ module: 'scenarios/more', file: 'more.mu', text }]),
   )

@@ -5,10 +5,9 @@ import { readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
-import { currentName } from '../lang/aliases.ts'
 import { type Checked, checkParsed, parsedFiles, type SpecFile } from '../lang/check-parsed.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
-import { aliasedUse, candidateModules, libraryFiles, libraryModules } from '../lang/library.ts'
+import { candidateModules, libraryFiles, libraryModules } from '../lang/library.ts'
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideExterns } from './externs/machines.ts'
@@ -107,12 +106,7 @@ export async function loadFiles(files: readonly Source[], folder?: string): Prom
  */
 export async function loadModels(names: readonly string[], folder?: string): Promise<Specs> {
   const among = (home: string, sources: readonly Source[]): Promise<Specs> | undefined => {
-    const roots = names.flatMap(
-      name =>
-        sources.find(one => declaresModel(one, name)) ??
-        sources.find(one => declaresModel(one, currentName(name))) ??
-        [],
-    )
+    const roots = names.flatMap(name => sources.find(one => declaresModel(one, name)) ?? [])
     return roots.length > 0 && roots.length === names.length ? loadClosure(home, sources, roots) : undefined
   }
   for (const home of new Set(folder === undefined ? [specFolder(), shippedFolder()] : [folder])) {
@@ -132,7 +126,7 @@ export function declaresModel({ text }: Source, name: string): boolean {
 export function withLibrary(sources: readonly Source[], folder: string): readonly Source[] {
   if (path.resolve(folder) === shippedFolder()) return sources
   const own = new Set(sources.map(one => one.module))
-  if (sources.every(one => usesOf(one).every(({ module }) => own.has(module)))) return sources
+  if (sources.every(one => usesOf(one).every(module => own.has(module)))) return sources
   const library = readSources(shippedFolder(), `${libraryFiles}spec`, libraryModules)
   return closure([...library, ...sources], sources)
 }
@@ -178,18 +172,12 @@ export async function parsedSource(one: Source): Promise<Source & Parsed> {
 export function closure(sources: readonly Source[], roots: readonly Source[]): Source[] {
   const all = new Map(sources.map(one => [one.module, one]))
   const found = new Map(roots.map(one => [one.module, one]))
-  const usedBy = (source: Source): Source[] => {
-    const find = (path: string): Source[] =>
+  const usedBy = (source: Source): Source[] =>
+    usesOf(source).flatMap(path =>
       candidateModules(path, source)
         .flatMap(module => found.get(module) ?? all.get(module) ?? [])
-        .slice(0, 1)
-    return usesOf(source).flatMap(({ module, names }) => {
-      const [named] = find(module)
-      // An alias applies only to what is missing. A project's own module may have a path that the library once had.
-      const missing = named ? names.filter(name => !declares(named, name)) : ['', ...names]
-      return [...(named ? [named] : []), ...missing.flatMap(name => find(aliasedUse(module, name).module))]
-    })
-  }
+        .slice(0, 1),
+    )
   let including: readonly (readonly [Source, Source[]])[] | undefined
   const includersOf = ({ module }: Source): Source[] => {
     including ??= sources
@@ -205,34 +193,11 @@ export function closure(sources: readonly Source[], roots: readonly Source[]): S
   return [...found.values()]
 }
 
-/** The modules that a file uses or includes, with the imported names. It does not parse, and accepts any layout. */
-function usesOf({ text }: Source): { readonly module: string; readonly names: readonly string[] }[] {
+/** The modules that a file uses or includes. It does not parse, and accepts any layout. */
+function usesOf({ text }: Source): string[] {
   const code = text.replace(/\/\/.*|"(?:[^"\\\n]|\\.)*"/g, '')
-  const found = code.matchAll(/\b(?:use|include)\s+(\w+(?:\s*[/-]\s*\w+)*)(?:\s*:\s*(\w+(?:\s*,\s*\w+)*))?/g)
-  return [...found].map(([, path = '', names = '']) => ({
-    module: path.replace(/\s/g, ''),
-    names: names.match(/\w+/g) ?? [],
-  }))
-}
-
-const declaredNames = new WeakMap<Source, ReadonlySet<string>>()
-
-/** Whether a line of the file begins with a declaration of this name, or the file re-exports it. */
-function declares(source: Source, name: string): boolean {
-  if (!declaredNames.has(source)) {
-    const declaration =
-      /^(?:(?:ordered|extern) +)?(?:type|opaque|const|fn|signal|message|machine|monitor|stack|model) +(\w+)/gm
-    const reExported =
-      source.text
-        .match(/^export +use\b(?:.*,\s*\n)*.*/gm)
-        ?.join(' ')
-        .match(/\w+/g) ?? []
-    declaredNames.set(
-      source,
-      new Set([...[...source.text.matchAll(declaration)].map(([, one = '']) => one), ...reExported]),
-    )
-  }
-  return declaredNames.get(source)?.has(name) === true
+  const found = code.matchAll(/\b(?:use|include)\s+(\w+(?:\s*[/-]\s*\w+)*)/g)
+  return [...found].map(([, path = '']) => path.replace(/\s/g, ''))
 }
 
 /** All machines and monitors of a program by name. */
@@ -240,19 +205,9 @@ export function machinesOf(program: TProgram): Map<string, TMachine> {
   return new Map([...program.modules.values()].flatMap(module => module.machines.map(one => [one.name, one] as const)))
 }
 
-/** Finds a model under its released name too, but lists current names only. */
-class Models extends Map<string, TModel> {
-  override get(name: string): TModel | undefined {
-    return super.get(name) ?? super.get(currentName(name))
-  }
-  override has(name: string): boolean {
-    return this.get(name) !== undefined
-  }
-}
-
 /** All models of a program by name. */
 export function modelsOf(program: TProgram): Map<string, TModel> {
-  return new Models([...program.modules.values()].flatMap(module => module.models.map(one => [one.name, one] as const)))
+  return new Map([...program.modules.values()].flatMap(module => module.models.map(one => [one.name, one] as const)))
 }
 
 /**

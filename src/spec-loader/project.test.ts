@@ -8,11 +8,11 @@ import { generatedMachines, linkMachines, loadSpecs, machinesOf, modelsOf } from
 import { packageRoot, projectRoot } from './project.ts'
 import { folderWith, runCapturingOutput } from './testing/folder.ts'
 
-/** `types`, `Ring` and `Sync` are names of the library too, and votequorum uses their modules. */
+/** `totem/types`, `Ring` and `Sync` are names of the library too, and votequorum uses their modules. */
 const overQuorum = {
-  'spec/types.mu': 'type Ring = { size: int }',
+  'spec/totem/types.mu': 'type Ring = { size: int }',
   'spec/deep/own.mu': `
-    use types: Ring  use muster/types: Regular
+    use totem/types: Ring  use muster/totem/types: Regular
     use muster / votequorum: Votequorum
     machine Sync {
       state { last: Ring = Ring(size: 0) }
@@ -43,17 +43,9 @@ describe('a project', () => {
 
   test('gets the models that it names, with their bases', async () => {
     const { program } = await specsOf({
-      'spec/a.mu': 'use models/corosync: Three\nmodel Two of Three { expect holds }',
+      'spec/a.mu': 'use corosync/models/nodes: Three\nmodel Two of Three { expect holds }',
     })
     expect(program && [...modelsOf(program).keys()].sort()).toEqual(['RingRules', 'Three', 'Two'])
-  })
-
-  test('may have a module at a path that the library once had', async () => {
-    const { diagnostics } = await specsOf({
-      'spec/a.mu': 'use models/conf-device: Own\nuse muster/types: Ring\nmodel M { nodes 1 of Own }',
-      'spec/models/conf-device.mu': 'machine DeviceClient {}\nstack Own = DeviceClient',
-    })
-    expect(diagnostics.filter(one => one.severity === 'error')).toEqual([])
   })
 
   test('gets the error for a duplicate machine name in its own file', async () => {
@@ -71,14 +63,14 @@ describe('muster gen in a project', () => {
   test('writes its modules alone, which import public entries', async () => {
     const root = folderWith(overQuorum)
     await runCapturingOutput(() => gen({ spec: path.join(root, 'spec') }))
-    expect(readdirSync(path.join(root, 'gen')).sort()).toEqual(['deep', 'sync.md', 'types.ts'])
+    expect(readdirSync(path.join(root, 'gen')).sort()).toEqual(['deep', 'sync.md', 'totem'])
     const text = readFileSync(path.join(root, 'gen/deep/own.ts'), 'utf8')
     const imports = [...text.matchAll(/^import (?:type )?\{([^}]*)\} from '(.*)'/gm)]
     expect(imports.map(one => one[2])).toEqual([
       'muster-ha/generated',
-      'muster-ha/library/totem/types',
-      'muster-ha/library/votequorum/votequorum',
-      '../types.js',
+      'muster-ha/generated/totem/types',
+      'muster-ha/generated/votequorum/votequorum',
+      '../totem/types.js',
     ])
     expect(text).toContain('Ring as Ring$')
     expect(Object.keys(support)).toEqual(

@@ -1542,9 +1542,3 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   step: (context, state, input, watch) => takeStep(rulesOfRoomPort, context, state, input, watch),
   quick: quickStep(rulesOfRoomPort, copyOfRoomPort),
 }
-
-// The serialised names, for programs that import them.
-export type Said = OrderedMessage
-export const SaidShape = OrderedMessageShape
-export type Dark = DaemonExited
-export const DarkShape = DaemonExitedShape

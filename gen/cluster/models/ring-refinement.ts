@@ -258,7 +258,3 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Utter = SendOneMessage
-export const UtterShape = SendOneMessageShape

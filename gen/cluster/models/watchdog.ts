@@ -677,17 +677,3 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   step: (context, state, input, watch) => takeStep(rulesOfWatchdogChip, context, state, input, watch),
   quick: quickStep(rulesOfWatchdogChip, copyOfWatchdogChip),
 }
-
-// The serialised names, for programs that import them.
-export type CastWord = MulticastMessage
-export const CastWordShape = MulticastMessageShape
-export type GotWord = DeliverMessage
-export const GotWordShape = DeliverMessageShape
-export type Perish = DaemonDies
-export const PerishShape = DaemonDiesShape
-export type Meddle = ForeignFeed
-export const MeddleShape = ForeignFeedShape
-export type Condemn = FenceSelf
-export const CondemnShape = FenceSelfShape
-export type Bitten = WatchdogFired
-export const BittenShape = WatchdogFiredShape

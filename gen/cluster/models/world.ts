@@ -1240,9 +1240,3 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   step: (context, state, input, watch) => takeStep(rulesOfExecutorRules, context, state, input, watch),
   quick: quickStep(rulesOfExecutorRules, copyOfExecutorRules),
 }
-
-// The serialised names, for programs that import them.
-export type Wish = OperatorRequest
-export const WishShape = OperatorRequestShape
-export type Twice = OperationsOverlap
-export const TwiceShape = OperationsOverlapShape

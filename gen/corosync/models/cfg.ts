@@ -381,7 +381,3 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type CfgDeed = CfgAction
-export const CfgDeedShape = CfgActionShape

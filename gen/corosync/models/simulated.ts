@@ -608,7 +608,3 @@ export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   step: (context, state, input, watch) => takeStep(rulesOfVerdicts, context, state, input, watch),
   quick: quickStep(rulesOfVerdicts, copyOfVerdicts),
 }
-
-// The serialised names, for programs that import them.
-export type Ear = SenderAtReceiver
-export const EarShape = SenderAtReceiverShape

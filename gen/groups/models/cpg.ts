@@ -854,11 +854,3 @@ export const Places: Machine<PlacesConfig, PlacesState> = {
   step: (context, state, input, watch) => takeStep(rulesOfPlaces, context, state, input, watch),
   quick: quickStep(rulesOfPlaces, copyOfPlaces),
 }
-
-// The serialised names, for programs that import them.
-export type Seat = GroupClient
-export const SeatShape = GroupClientShape
-export type Said = ReceivedMessage
-export const SaidShape = ReceivedMessageShape
-export type Sight = Observation
-export const SightShape = ObservationShape

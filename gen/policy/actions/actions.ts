@@ -543,7 +543,3 @@ export function orderMigrations(work: SchedulerState, r: number, task: Task, s: 
     '275:1',
   )
 }
-
-// The serialised names, for programs that import them.
-export type Made = ActionResult
-export const MadeShape = ActionResultShape

@@ -243,7 +243,3 @@ export function schedulePromotable(given2: SchedulerState, r: number, d: ActionS
   work = orderNotifications(work, r, 'Demote', 'Start')
   return orderNotifications(work, r, 'Demote', 'Stop')
 }
-
-// The serialised names, for programs that import them.
-export type Doings = ActionSummary
-export const DoingsShape = ActionSummaryShape

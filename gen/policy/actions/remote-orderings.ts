@@ -273,7 +273,3 @@ export function orderOnGuestNode(
   }
   return orderAfterStart(given2, connection, a, emptySet<OrderingFlag>())
 }
-
-// The serialised names, for programs that import them.
-export type Contact = ConnectionState
-export const ContactShape = ConnectionStateShape

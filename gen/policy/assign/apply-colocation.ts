@@ -462,7 +462,3 @@ export function partnerInstance(
     return compatibleInstance(work, r, clone, role, false)
   }
 }
-
-// The serialised names, for programs that import them.
-export type Applied = ColocationResult
-export const AppliedShape = ColocationResultShape

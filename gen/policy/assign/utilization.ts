@@ -229,7 +229,3 @@ export function addUtilization(
     '86:1',
   )
 }
-
-// The serialised names, for programs that import them.
-export type Room = CapacityResult
-export const RoomShape = CapacityResultShape

@@ -547,7 +547,3 @@ export function addDependentScores(given2: SchedulerState, r: number, i: number)
     c.name,
   )
 }
-
-// The serialised names, for programs that import them.
-export type Spread = PropagationMode
-export const SpreadShape = PropagationModeShape

@@ -206,9 +206,3 @@ export function flagsForOrdering(work: SchedulerState, a: number, node: number |
     flags: alter(here.flags, { runnable: here.flags.runnable || all.flags.runnable }),
   })
 }
-
-// The serialised names, for programs that import them.
-export type Flags = ActionFlags
-export const FlagsShape = ActionFlagsShape
-export type Seen = FlagsResult
-export const SeenShape = FlagsResultShape

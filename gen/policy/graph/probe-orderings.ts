@@ -221,7 +221,3 @@ export function blockUnprobedInstances(work: SchedulerState): SchedulerState {
   }
   return work2
 }
-
-// The serialised names, for programs that import them.
-export type Caution = ProbeOrdering
-export const CautionShape = ProbeOrderingShape

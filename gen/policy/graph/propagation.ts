@@ -380,7 +380,3 @@ export function effectiveFirst(work: SchedulerState, first2: number, next: numbe
   const key = resource.notify && resource.sort !== 'Group' ? notifyKey(task, 'confirmed-post') : taskKey(task)
   return last(findActions(work, r, key, null)) ?? first2
 }
-
-// The serialised names, for programs that import them.
-export type Swept = UpdateResult
-export const SweptShape = UpdateResultShape

@@ -228,7 +228,3 @@ export function historyOn(work: SchedulerState, r: number, h: number): List<OpHi
   if (entries !== null) return entries
   return List.of<OpHistoryEntry>()
 }
-
-// The serialised names, for programs that import them.
-export type Count = FailCountTotal
-export const CountShape = FailCountTotalShape

@@ -694,7 +694,3 @@ export function markProbed(work: SchedulerState, r: number, h: number): Schedule
     '373:1',
   )
 }
-
-// The serialised names, for programs that import them.
-export type Found = ResourceLookup
-export const FoundShape = ResourceLookupShape

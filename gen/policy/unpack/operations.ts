@@ -625,11 +625,3 @@ export function recordFailure(given2: HistoryReplay, o: OpHistoryEntry, code: nu
   }
   return replay
 }
-
-// The serialised names, for programs that import them.
-export type Reading_ = HistoryReplay
-export const ReadingShape = HistoryReplayShape
-export type Age = Expiry
-export const AgeShape = ExpiryShape
-export type Meaning = RemappedResult
-export const MeaningShape = RemappedResultShape

@@ -1122,11 +1122,3 @@ export const Whole: Machine<WholeConfig, WholeState> = {
   step: (context, state, input, watch) => takeStep(rulesOfWhole, context, state, input, watch),
   quick: quickStep(rulesOfWhole, copyOfWhole),
 }
-
-// The serialised names, for programs that import them.
-export type Part = IsolateParent
-export const PartShape = IsolateParentShape
-export type Speak = SendNote
-export const SpeakShape = SendNoteShape
-export type Remark = NoteId
-export const RemarkShape = NoteIdShape

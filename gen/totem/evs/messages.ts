@@ -254,9 +254,3 @@ export const SequencedShape: RecordShape = {
 export function ringSuccessor(ring: List<NodeId>, n: NodeId): NodeId {
   return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '64:93')
 }
-
-// The serialised names, for programs that import them.
-export type Missing = RetransmitRequest
-export const MissingShape = RetransmitRequestShape
-export type Saved = SavedToken
-export const SavedShape = SavedTokenShape

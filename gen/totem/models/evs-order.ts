@@ -547,11 +547,3 @@ export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   step: (context, state, input, watch) => takeStep(rulesOfLateTalker, context, state, input, watch),
   quick: quickStep(rulesOfLateTalker, copyOfLateTalker),
 }
-
-// The serialised names, for programs that import them.
-export type Place = MessageId
-export const PlaceShape = MessageIdShape
-export type Passage = ConfigurationChange
-export const PassageShape = ConfigurationChangeShape
-export type Heard = DeliveredMessages
-export const HeardShape = DeliveredMessagesShape

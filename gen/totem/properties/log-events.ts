@@ -282,7 +282,3 @@ export const LogMembersShape: RecordShape = {
   tag: true,
   fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
-
-// The serialised names, for programs that import them.
-export type LogPlace = LogPhase
-export const LogPlaceShape = LogPhaseShape

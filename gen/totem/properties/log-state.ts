@@ -209,9 +209,3 @@ export function differsFrom(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): 
 export function ascends(ring: List<NodeId>, next: NodeId): boolean {
   return ring.items.every(m => m < next)
 }
-
-// The serialised names, for programs that import them.
-export type Logged = LoggedNode
-export const LoggedShape = LoggedNodeShape
-export type Met = LoggedRing
-export const MetShape = LoggedRingShape

@@ -729,9 +729,3 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type Passed = SentToken
-export const PassedShape = SentTokenShape
-export type Watched = ObservedRing
-export const WatchedShape = ObservedRingShape

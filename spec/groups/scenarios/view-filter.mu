@@ -24,8 +24,10 @@ scenario "the quorate side continues, and the minority blocks" on Views3 {
   restart 3
   split { 1 }, { 2, 3 }
   expect 1.phase == Blocked and 1.reason == NoQuorum and 1.standing == Active
-  expect 1.next == None and 1.ready == {} and 1.cause == WasBehind and 1.named == None
-  expect 2.steady and 2.position == 3.position and 2.at == 3.at and 2.reports == 3.reports
+  expect not 1.firstFilter.stage is Storing(_, _, _, _) and 1.firstFilter.exchange.named == None
+  expect 2.firstFilter.steady and 2.firstFilter.position == 3.firstFilter.position
+  expect 2.firstFilter.exchange.at == 3.firstFilter.exchange.at
+  expect 2.firstFilter.exchange.reports == 3.firstFilter.exchange.reports
   expect 2.phase == Stable and keys(Synchrony.last[2].members) == { 2, 3 } and Synchrony.last[2].left == { 1 }
 }
 

@@ -1,7 +1,7 @@
 import { isPlain } from '../../core/shape.ts'
 import type { Expr, Ident, Pattern } from '../tree.ts'
 import type { TArm, TExpr, TPattern, Type } from '../typed.ts'
-import { bind, didYouMean, report, type Scope, warn } from './context.ts'
+import { bind, didYouMean, report, type Scope } from './context.ts'
 import { exprOf, infer } from './expr.ts'
 import { firstAt, refuseRepeatedNames } from './repeats.ts'
 import { named } from './source-names.ts'
@@ -123,13 +123,8 @@ export function exhaustive(
     const name = headOf(arm.pattern)
     const at = written[i]?.span ?? span
     const first = arms.findIndex((one, k) => k < i && !one.where && subsumes(one.pattern, arm.pattern))
-    const earlier = arms[first]
-    if (earlier) {
-      // A special case behind the general one is a warning, since released versions accepted it.
-      const repeated = all || (name !== undefined && covered.has(name)) || subsumes(arm.pattern, earlier.pattern)
-      const hint = firstAt(scope.module.file, written[first]?.span ?? span)
-      ;(repeated ? report : warn)(scope, 'MU041', at, 'this arm is never reached', hint)
-    }
+    if (first >= 0)
+      report(scope, 'MU041', at, 'this arm is never reached', firstAt(scope.module.file, written[first]?.span ?? span))
     if (arm.where !== undefined) continue
     if (irrefutable(arm.pattern)) all = true
     else if (name !== undefined && deepIrrefutable(arm.pattern)) covered.add(name)

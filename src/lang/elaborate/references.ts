@@ -141,9 +141,6 @@ function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefi
     if (has) scope.module.used.add(key)
     return has && one.kind === 'type' && one.shape.kind === 'enum' ? [one.shape] : []
   })
-  // A new source name in the library must not make a released name ambiguous.
-  const [exact, another] = found.filter(one => one.cases.some(c => c.name === name.text))
-  if (exact && !another) return exact
   if (found.length > 1)
     report(scope, 'MU025', name.span, `\`${name.text}\` is a case of ${found.map(one => show(one)).join(' and ')}`)
   return found[0]

@@ -2,7 +2,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Expr, Ident } from '../tree.ts'
 import type { TExpr, TMachine, Type } from '../typed.ts'
 import { didYouMean, failed, report, type Scope } from './context.ts'
-import { declaredAs, isNamed, named } from './source-names.ts'
+import { declaredAs, named } from './source-names.ts'
 import { bool, listOf, nodeId, setOf, show } from './types.ts'
 
 /** The predefined names in a property. */
@@ -47,19 +47,11 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
     report(scope, 'MU033', name.span, `this node has no machine \`${name.text}\``, didYouMean(name.text, machines))
     return failed(span)
   }
-  // A new source name in the library must not make a released name ambiguous.
-  const exact = machines.filter(one => scope.program.machines.get(one)?.state.some(field => field.name === name.text))
-  const isShadowed = (machine: string): boolean =>
-    exact.length > 0 &&
-    !exact.includes(machine) &&
-    !!scope.program.machines.get(machine)?.state.some(field => isNamed(field, name.text))
   const found = machines.flatMap(machine => {
-    const made = isShadowed(machine) ? undefined : partOf(scope, machine, base, name, span)
+    const made = partOf(scope, machine, base, name, span)
     return made ? [{ machine, made }] : []
   })
-  // Nor may a new function make the name of a variable ambiguous.
-  const variables = found.filter(one => one.made.kind === 'viewField')
-  const [first, second] = variables.length === 1 ? variables : found
+  const [first, second] = found
   if (first && !second) return first.made
   if (first)
     report(

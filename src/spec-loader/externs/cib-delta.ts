@@ -20,9 +20,9 @@ const maxOutputLength = 64 * 1024 * 1024
 
 /** The extern functions of `spec/cluster/replication.mu`. They never compress: zlib's output may differ where a trace is replayed. */
 export function provideCibDeltas(shape: Shape): void {
-  provideShipped({
-    'cluster/replication.digestOf': digestOf,
-    'cluster/replication.patched': (cluster: Sourced, source: string, compiled: string) => {
+  provideShipped('cluster/replication', {
+    digestOf,
+    patched: (cluster: Sourced, source: string, compiled: string) => {
       const made = patchedCluster(shape, cluster, { source, compiled })
       return new List(made ? [made] : [])
     },

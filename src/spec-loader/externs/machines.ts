@@ -8,10 +8,10 @@ import { provideCibDeltas } from './cib-delta.ts'
 import { packedText, unpackText } from './packed.ts'
 import { provideShipped } from './provide.ts'
 
-/** The machines that send their messages through a CPG group: the released module of each, and the signal that carries them. */
+/** The machines that send their messages through a CPG group: the module of each, and the signal that carries them. */
 const carriers: Readonly<Record<string, readonly [module: string, signal: string]>> = {
-  ParentWords: ['satellite-nodes', tags.ParentMulticast],
-  ControllerWords: ['cluster-nodes', 'Announce'],
+  ParentWords: ['satellite/stacks', tags.ParentMulticast],
+  ControllerWords: ['cluster/stacks', 'Announce'],
 }
 
 /** By machine, the signals whose types the provided functions use. Those of two releases differ. */
@@ -26,19 +26,19 @@ export function provideExterns({ name, hears }: Pick<AnyMachine, 'name' | 'hears
   providedFor.set(name, hears)
   const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
   if (name === 'Replicator' && cluster) provideCibDeltas(cluster)
-  if (name === 'Controller') provideShipped({ 'cluster/controller/plan-digests.digestOfPlan': digestOfPlan })
+  if (name === 'Controller') provideShipped('cluster/controller/plan-digests', { digestOfPlan })
   const [module, signal] = carriers[name] ?? []
   const messageShape: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
-  if (!messageShape) return
-  provideShipped({
-    [`${module}.written`]: (message: Value) => keysFirst(packedText(messageShape, message)),
-    [`${module}.read`]: (body: string) => {
+  if (!module || !messageShape) return
+  provideShipped(module, {
+    written: (message: Value) => keysFirst(packedText(messageShape, message)),
+    read: (body: string) => {
       const message = unpackText(messageShape, keysInPlace(body))
       return new List(message === undefined ? [] : [message])
     },
-    [`${module}.sizeOf`]: (body: string) => body.length,
-    [`${module}.cut`]: (body: string, from: number, upTo: number) => body.slice(from, upTo),
-    [`${module}.joined`]: (parts: List<string>) => parts.items.join(''),
+    sizeOf: (body: string) => body.length,
+    cut: (body: string, from: number, upTo: number) => body.slice(from, upTo),
+    joined: (parts: List<string>) => parts.items.join(''),
   })
 }
 

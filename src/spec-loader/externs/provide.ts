@@ -1,15 +1,9 @@
 import { provide } from '../../core/external.ts'
-import { aliased } from '../../lang/aliases.ts'
+import { movedModules } from '../earlier-modules.ts'
 
-/**
- * Provides extern functions of the shipped specs, given as `module.name` of their release. They are provided under their
- * current names too. The released names stay, because the specs of earlier releases replay their traces.
- */
-export function provideShipped(functions: Parameters<typeof provide>[0]): void {
-  const current = Object.entries(functions).map(([released, implementation]) => {
-    const [module = '', name = ''] = released.split('.')
-    const now = aliased({ module, name })
-    return [`${now.module}.${now.name}`, implementation] as const
-  })
-  provide({ ...functions, ...Object.fromEntries(current) })
+/** Provides the extern functions of a shipped module, also under its former path, for the archived specs that replay old traces. */
+export function provideShipped(module: string, functions: Parameters<typeof provide>[0]): void {
+  const former = [...movedModules].flatMap(([path, present]) => (present === module ? path : []))
+  for (const path of [module, ...former])
+    for (const [name, implementation] of Object.entries(functions)) provide({ [`${path}.${name}`]: implementation })
 }

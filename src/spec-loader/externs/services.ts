@@ -39,12 +39,12 @@ type Any = Rec & Record<string, any>
  * of one character per byte. A payload that does not fit the wire encodes to ''; an invalid message decodes to an empty list.
  */
 export function provideServices(): void {
-  provideShipped({
-    'totempg.encoded': (payload: Any) => sendable(payload),
-    'totempg.decoded': (message: string) => new List(decodeServices(message)),
-    'totempg.sizeOf': (bytes: string) => bytes.length,
-    'totempg.cut': (bytes: string, from: number, upTo: number) => bytes.slice(from, upTo),
-    'totempg.joined': (parts: List<string>) => parts.items.join(''),
+  provideShipped('totem/totempg', {
+    encoded: (payload: Any) => sendable(payload),
+    decoded: (message: string) => new List(decodeServices(message)),
+    sizeOf: (bytes: string) => bytes.length,
+    cut: (bytes: string, from: number, upTo: number) => bytes.slice(from, upTo),
+    joined: (parts: List<string>) => parts.items.join(''),
   })
 }
 

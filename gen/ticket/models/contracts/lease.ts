@@ -651,7 +651,3 @@ export const AnyList: Machine<AnyListConfig, AnyListState, {
   step: (context, state, input, watch) => takeStep(rulesOfAnyList, context, state, input, watch),
   quick: quickStep(rulesOfAnyList, copyOfAnyList),
 }
-
-// The serialised names, for programs that import them.
-export type BoundaryStanding = Standing
-export const BoundaryStandingShape = StandingShape

@@ -1,4 +1,0 @@
-// Written by `npm run gen` from spec/aliases.txt. Do not edit.
-
-export * from '../../../cluster/models/whole-nodes.ts'
-export { isPrecaution } from '../../../cluster/released.ts'

@@ -1,3 +1,0 @@
-// Written by `npm run gen` from spec/aliases.txt. Do not edit.
-
-export * from '../../../policy/actions/probes.ts'
