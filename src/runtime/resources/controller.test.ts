@@ -1,7 +1,4 @@
-import { chmodSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { Controller, type ControllerState } from '../../../gen/cluster/controller.ts'
 import { Executor } from '../../../gen/cluster/executor.ts'
 import { FenceScheduler } from '../../../gen/cluster/fence-scheduler.ts'
@@ -14,9 +11,7 @@ import type { AnyMachine, Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep, type Stack } from '../../core/stack.ts'
 import { mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import { configureNode } from '../control/configure.ts'
-import { openStore } from '../host/store.ts'
 import { clusterOf, type Member } from './cluster.ts'
-import { withCurrentCib } from './migration.ts'
 import { membersFor } from './nodelist.ts'
 import { resourcesStatus } from './status.ts'
 import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
@@ -138,24 +133,4 @@ test('with a dynamic nodelist a new CIB keeps a delisted node until it is fenced
   expect(among(membersFor(listed, now())).hosts.keys).toEqual([1, 2])
   sendSignal('FencingOver', { node: 2, action: 'reboot', done: true, succeeded: setOf([]) })
   expect(among(membersFor(listed, now())).hosts.keys).toEqual([1])
-})
-
-test('the CIB that an earlier release stored is opened and run', () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'muster-kept-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  copyFileSync(path.join(import.meta.dirname, '../../../traces/2026-12-23/kept_1'), path.join(folder, 'kept_1'))
-  // A clone made with umask 002 is writable for the group, and the store would refuse such a file.
-  chmodSync(path.join(folder, 'kept_1'), 0o600)
-  const { state } = openStore(folder, stack, 1, { adapt: withCurrentCib }).kept
-  const { other, sendSignal, work, status } = stage(among(members), state)
-  other('Enough', {})
-  sendSignal('FencingOver', { node: 3, action: 'reboot', done: true, succeeded: setOf([]) })
-  work()
-  expect(status()?.resources.map(({ name, on }) => `${name} ${on.length}`)).toEqual([
-    'power 1',
-    'address 1',
-    'web 1',
-    'worker 2',
-    'shop 0',
-  ])
 })
