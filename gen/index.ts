@@ -100,6 +100,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Nodelist: () => import('./cluster/nodelist.ts').then(one => one.Nodelist),
   ActiveOnce: () => import('./cluster/properties.ts').then(one => one.ActiveOnce),
   SoundPlans: () => import('./cluster/properties.ts').then(one => one.SoundPlans),
+  NoFailedPlan: () => import('./cluster/properties.ts').then(one => one.NoFailedPlan),
   ChangesKept: () => import('./cluster/properties.ts').then(one => one.ChangesKept),
   FencedIsOff: () => import('./cluster/properties.ts').then(one => one.FencedIsOff),
   ResetInTime: () => import('./cluster/properties.ts').then(one => one.ResetInTime),

@@ -160,11 +160,11 @@ const settings: Settings<WholeTransitionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 15, column: 26, text: 'outstanding := {}', field: 'outstanding' },
-  /* 1 */ { kind: 'assert', file, line: 17, column: 26, text: 'no action in outstanding: action.node == node' },
-  /* 2 */ { kind: 'where', file, line: 19, column: 48, text: 'h == host and changesRole(job.task)' },
-  /* 3 */ { kind: 'assign', file, line: 20, column: 9, text: 'outstanding := outstanding + { RoleChange(node: node, resource: job.name, task: job.task) }', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 25, column: 5, text: 'outstanding := outstanding - { RoleChange(node: node, resource: job.name, task: job.task) }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 16, column: 26, text: 'outstanding := {}', field: 'outstanding' },
+  /* 1 */ { kind: 'assert', file, line: 18, column: 26, text: 'no action in outstanding: action.node == node' },
+  /* 2 */ { kind: 'where', file, line: 20, column: 48, text: 'h == host and changesRole(job.task)' },
+  /* 3 */ { kind: 'assign', file, line: 21, column: 9, text: 'outstanding := outstanding + { RoleChange(node: node, resource: job.name, task: job.task) }', field: 'outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 26, column: 5, text: 'outstanding := outstanding - { RoleChange(node: node, resource: job.name, task: job.task) }', field: 'outstanding' },
 ]
 
 const rules: Rules<WholeTransitionsConfig, WholeTransitionsState> = {

@@ -1,5 +1,6 @@
 /// The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring.
 
+use cluster/properties: ActiveOnce, NoFailedPlan
 use cluster/controller: Controller
 use cluster/messages: RequestAnswered, SubmitRequest, ClusterRequest, TicketStopped
 use cluster/executor: Executor
@@ -59,6 +60,7 @@ model SitesController of SitesKill {
       crash 1
     }
   }
+  monitors ActiveOnce, NoFailedPlan
   begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
   sometimes runs: exists n in here: n.active
   within renewals: forall n in here: n.requests <= 7

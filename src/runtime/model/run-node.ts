@@ -10,6 +10,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { random } from '../../core/random.ts'
 import { awaits, type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
+import { libraryModules } from '../../lang/library.ts'
 import { projectRoot } from '../../spec-loader/project.ts'
 import { createHost, type Host } from '../host/host.ts'
 import { type Ports, witnessed } from '../host/ports.ts'
@@ -274,7 +275,9 @@ export class Incarnation {
 /** Answers the library's machines that wait for a save (`spec/totem/saves.mu`). This host saves each step before its effects. */
 function savesEnded({ stack }: Node, { effects }: NodeStep): Named[] {
   return effects.flatMap(({ machine, effect }) =>
-    effect.kind === 'emit' && effect.signal.kind === 'AwaitSave' && stack.machines[machine]?.module.startsWith('muster/')
+    effect.kind === 'emit' &&
+    effect.signal.kind === 'AwaitSave' &&
+    stack.machines[machine]?.module.startsWith(libraryModules)
       ? [rec({ ...effect.signal, kind: 'SaveEnded', stored: true })]
       : [],
   )

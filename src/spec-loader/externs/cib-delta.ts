@@ -23,15 +23,16 @@ const maxOutputLength = 64 * 1024 * 1024
  * output may differ where a trace is replayed.
  */
 export function provideCibDeltas(shape: Shape): void {
-  provideShipped({
-    'cluster/replication.digestOf': digestOf,
-    'cluster/replication.patched': (cluster: Sourced, source: string, compiled: string) => {
+  provideShipped('cluster/replication', {
+    digestOf,
+    patched: (cluster: Sourced, source: string, compiled: string) => {
       const made = patchedCluster(shape, cluster, { source, compiled })
       return new List(made ? [made] : [])
     },
-    'cluster/models/editor.deltaBetween': (before: Sourced, after: Sourced) =>
-      rec({ kind: 'Delta', ...clusterDelta(shape, before, after) }),
-    'cluster/models/editor.tokenOf': (count: number) => String(count),
+  })
+  provideShipped('cluster/models/editor', {
+    deltaBetween: (before: Sourced, after: Sourced) => rec({ kind: 'Delta', ...clusterDelta(shape, before, after) }),
+    tokenOf: (count: number) => String(count),
   })
 }
 
