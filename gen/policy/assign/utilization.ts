@@ -225,7 +225,3 @@ export function addUtilization(
     '83:1',
   )
 }
-
-// The serialised names, for programs that import them.
-export type Room = CapacityResult
-export const RoomShape = CapacityResultShape
