@@ -178,9 +178,7 @@ function betweenFolders(edge: Edge): Edge[] {
 }
 
 const all = sources()
-/** Installed wrappers start this path, which only forwards to `pacemaker-tools`. */
-const releasedPath = 'src/runtime/resources/tools/wrapper.ts'
-const code = all.filter(source => !source.test && !source.file.endsWith('.gen.ts') && source.file !== releasedPath)
+const code = all.filter(source => !source.test && !source.file.endsWith('.gen.ts'))
 
 const imports = code
   .filter(source => source.folder !== 'gen')

@@ -96,32 +96,32 @@ describe('muster quorum', () => {
     expect(JSON.parse((await quorum(2, '--json')).stdout)).toMatchObject({ node: 2, quorate: true, quorum: 2 })
   })
   test('changes votes on all nodes, and explains a refusal', async () => {
-    expect(await quorum(1, '--expected', '9')).toMatchObject({
+    expect(await quorum(1, 'expected', '9')).toMatchObject({
       status: 1,
       stderr: 'muster quorum: refused: InvalidParameter: too few, or too many for a quorate cluster\n',
     })
-    expect(await quorum(1, '--votes', '1', '--node', '7')).toMatchObject({
+    expect(await quorum(1, 'votes', '1', '7')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('NameNotFound: no such node was ever'),
     })
-    expect((await quorum(1, '--votes', '2', '--node', '2')).status).toBe(0)
+    expect((await quorum(1, 'votes', '2', '2')).status).toBe(0)
     await until(async () => (await asked(1)).totalVotes === 3 && (await asked(2)).totalVotes === 3)
     // With the device's vote, 4 votes are now expected, and 2 of 4 would lose quorum.
-    expect(await quorum(2, '--votes', '1', '--json')).toMatchObject({
+    expect(await quorum(2, 'votes', '1', '--json')).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('quorum out of reach'),
     })
     expect((await muster('reload', '--state', stateOf(2))).status).toBe(0)
     await until(async () => (await asked(1)).totalVotes === 2 && (await asked(1)).expectedVotes === 3)
-    expect((await quorum(1, '--expected', '2')).status).toBe(0)
+    expect((await quorum(1, 'expected', '2')).status).toBe(0)
     await until(async () => (await asked(2)).highestExpected === 3)
-    expect(JSON.parse((await quorum(1, '--expected', '3', '--json')).stdout)).toEqual({ result: 'Ok' })
-    expect((await quorum(1, '--cancel-wait-for-all')).status).toBe(0)
+    expect(JSON.parse((await quorum(1, 'expected', '3', '--json')).stdout)).toEqual({ result: 'Ok' })
+    expect((await quorum(1, 'cancel-wait-for-all')).status).toBe(0)
   })
-  test('refuses conflicting or invalid options', async () => {
-    expect((await quorum(1, '--expected', '3', '--votes', '1')).status).toBe(4)
-    expect((await quorum(1, '--node', '1')).status).toBe(4)
-    expect(await quorum(1, '--expected', '0')).toMatchObject({
+  test('refuses surplus, missing or invalid operands', async () => {
+    expect((await quorum(1, 'expected', '3', '1')).status).toBe(4)
+    expect((await quorum(1, 'votes')).status).toBe(4)
+    expect(await quorum(1, 'expected', '0')).toMatchObject({
       status: 4,
       stderr: expect.stringContaining('from 1 to'),
     })

@@ -8,40 +8,47 @@ interface QuorumOptions {
   readonly state: string
   readonly json?: boolean
   readonly watch?: boolean
-  /** Sets the expected votes on all nodes. */
-  readonly expected?: number
-  /** Sets the votes of `node`, or by default of the local node. */
-  readonly votes?: number
-  readonly node?: number
-  readonly cancelWaitForAll?: boolean
 }
 
 /** The exit codes of corosync-quorumtool(8). An unreachable node gives 4, as with the other commands. */
-const codes = { done: 0, refused: 1, inquorate: 2, misuse: 4, nobody: 4 }
+const codes = { done: 0, refused: 1, inquorate: 2, nobody: 4 }
 
-/** Prints a node's quorum status (0 quorate, 2 not), or changes votes (0 done, 1 refused). Exits with 4 if no node answers. */
-export async function run(options: QuorumOptions): Promise<number> {
-  const commands = commandsOf(options)
-  if (commands.length > 1 || (commands.length > 0 && options.watch))
-    return fail('only one action can be requested at a time', codes.misuse)
-  if (options.node !== undefined && options.votes === undefined) return fail('--node requires --votes', codes.misuse)
-  const socket = controlPath(options.state)
-  const [command] = commands
-  try {
-    if (command) return reportAnswer((await ask(socket, command)) as unknown as QuorumAnswer, options.json === true)
-    if (options.watch) return await watch(socket, options)
-    return show((await ask(socket, { do: 'quorum' })) as unknown as QuorumStatus, options)
-  } catch (error) {
-    return fail(`${options.state}: ${(error as Error).message}`, codes.nobody)
-  }
+/** Prints a node's quorum status: 0 quorate, 2 not. */
+export function status(options: QuorumOptions): Promise<number> {
+  return atNode(options, async socket =>
+    options.watch
+      ? watch(socket, options)
+      : show((await ask(socket, { do: 'quorum' })) as unknown as QuorumStatus, options),
+  )
 }
 
-function commandsOf({ expected, votes, node, cancelWaitForAll }: QuorumOptions): ({ do: string } & Json)[] {
-  return [
-    ...(expected === undefined ? [] : [{ do: 'set-expected', votes: expected }]),
-    ...(votes === undefined ? [] : [{ do: 'set-votes', votes, ...(node !== undefined && { node }) }]),
-    ...(cancelWaitForAll ? [{ do: 'cancel-wait-for-all' }] : []),
-  ]
+/** Sets the expected votes on all nodes. */
+export function setExpected(options: QuorumOptions, votes: number): Promise<number> {
+  return change(options, { do: 'set-expected', votes })
+}
+
+/** Sets the votes of `node`, or by default of the local node. */
+export function setVotes(options: QuorumOptions, votes: number, node?: number): Promise<number> {
+  return change(options, { do: 'set-votes', votes, ...(node !== undefined && { node }) })
+}
+
+export function cancelWaitForAll(options: QuorumOptions): Promise<number> {
+  return change(options, { do: 'cancel-wait-for-all' })
+}
+
+/** Sends a change of the votes: 0 done, 1 refused. */
+function change(options: QuorumOptions, request: { do: string } & Json): Promise<number> {
+  return atNode(options, async socket =>
+    reportAnswer((await ask(socket, request)) as unknown as QuorumAnswer, options.json === true),
+  )
+}
+
+async function atNode({ state }: QuorumOptions, command: (socket: string) => Promise<number>): Promise<number> {
+  try {
+    return await command(controlPath(state))
+  } catch (error) {
+    return fail(`${state}: ${(error as Error).message}`, codes.nobody)
+  }
 }
 
 function reportAnswer(answer: QuorumAnswer, json: boolean): number {

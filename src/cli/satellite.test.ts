@@ -9,7 +9,7 @@ import type { Status } from '../runtime/control/event-log.ts'
 import { authkey } from '../runtime/ring/authkey.ts'
 import { satelliteConfig, startSatellite } from '../runtime/satellites/satellite-live.ts'
 import { parentMachine, remoteStack, satelliteStack } from '../spec-loader/stacks.ts'
-import { run } from './satellites.ts'
+import { drain } from './satellites.ts'
 
 function stateFolder(): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-satellite-'))
@@ -73,6 +73,6 @@ test.each([
   onTestFinished(control.close)
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   onTestFinished(() => written.mockRestore())
-  expect(await run('drain', ['op1'], { state })).toBe(1)
+  expect(await drain({ state }, 'op1')).toBe(1)
   expect(written).toHaveBeenCalledWith(expected)
 })

@@ -12,28 +12,47 @@ interface SatellitesOptions {
   readonly json?: boolean
 }
 
-const operandsOf: Readonly<Record<string, readonly string[]>> = {
-  list: [],
-  move: ['SATELLITE', 'NODE'],
-  drain: ['NODE'],
-  undrain: ['NODE'],
-  rebalance: [],
-}
-
 class Misuse extends Error {}
 
-/** Exit codes: 0 done, 1 refused or not all satellites have moved, 4 misuse or no node answers. */
-export async function run(action: string, operands: readonly string[], options: SatellitesOptions): Promise<number> {
-  try {
-    const expected = Object.hasOwn(operandsOf, action) ? operandsOf[action] : undefined
-    if (!expected) throw new Misuse(`unknown action ${action}; expected ${Object.keys(operandsOf).join(', ')}`)
-    if (operands.length !== expected.length)
-      throw new Misuse(`usage: muster satellite ${[action, ...expected].join(' ')}`)
-    const node = nodeAt(options.state)
-    const report = await node<SatellitesReport>({ do: 'satellites' })
-    if (action !== 'list') return await moveSatellites(node, requestOf(action, operands, report), report, options)
+export function list(options: SatellitesOptions): Promise<number> {
+  return withReport(options, async (_, report) => {
     process.stdout.write(options.json ? `${JSON.stringify(report, null, 2)}\n` : satellitesText(report))
     return 0
+  })
+}
+
+export function move(options: SatellitesOptions, satellite: string, parent: string): Promise<number> {
+  return steer(options, report => ({
+    do: 'satellites-move',
+    satellite: idOf(satellite, report.satellites, 'satellite'),
+    parent: parentId(parent, report),
+  }))
+}
+
+export function drain(options: SatellitesOptions, parent: string): Promise<number> {
+  return steer(options, report => ({ do: 'satellites-drain', parent: parentId(parent, report), on: true }))
+}
+
+export function undrain(options: SatellitesOptions, parent: string): Promise<number> {
+  return steer(options, report => ({ do: 'satellites-drain', parent: parentId(parent, report), on: false }))
+}
+
+export function rebalance(options: SatellitesOptions): Promise<number> {
+  return steer(options, () => ({ do: 'satellites-rebalance' }))
+}
+
+function steer(options: SatellitesOptions, requestOf: (report: SatellitesReport) => NodeRequest): Promise<number> {
+  return withReport(options, (node, report) => moveSatellites(node, requestOf(report), report, options))
+}
+
+/** Exit codes: 0 done, 1 refused or not all satellites have moved, 4 misuse or no node answers. */
+async function withReport(
+  options: SatellitesOptions,
+  command: (node: Ask, report: SatellitesReport) => Promise<number>,
+): Promise<number> {
+  try {
+    const node = nodeAt(options.state)
+    return await command(node, await node<SatellitesReport>({ do: 'satellites' }))
   } catch (error) {
     const { message } = error as Error
     if (options.json) process.stdout.write(`${JSON.stringify({ error: message })}\n`)
@@ -42,11 +61,8 @@ export async function run(action: string, operands: readonly string[], options: 
   }
 }
 
-function requestOf(action: string, [one = '', two = '']: readonly string[], report: SatellitesReport): NodeRequest {
-  const parent = (operand: string) => idOf(operand, report.parents, 'ring node')
-  if (action === 'rebalance') return { do: 'satellites-rebalance' }
-  if (action !== 'move') return { do: 'satellites-drain', parent: parent(one), on: action === 'drain' }
-  return { do: 'satellites-move', satellite: idOf(one, report.satellites, 'satellite'), parent: parent(two) }
+function parentId(operand: string, { parents }: SatellitesReport): number {
+  return idOf(operand, parents, 'ring node')
 }
 
 function idOf(

@@ -20,32 +20,48 @@ import { cibIn, nodeAt } from './shared/live.ts'
 import { refuse } from './shared/refuse.ts'
 
 interface ToolsOptions {
-  readonly install?: boolean
-  readonly remove?: boolean
   readonly folder: string
   readonly state?: string
 }
 
-/** Installs or removes the wrappers, and lists the state of each tool in the folder. */
-export async function run({
-  install,
-  remove,
-  folder: given,
-  state = systemFolders.node,
-}: ToolsOptions): Promise<number> {
-  const folder = path.resolve(given)
+const systemFolder = '/usr/sbin'
+
+/** Prints the state of each tool in the folder. */
+export function list(options: ToolsOptions): Promise<number> {
+  return listAfter(options, () => {})
+}
+
+export async function install(options: ToolsOptions): Promise<number> {
+  const { state = systemFolders.node } = options
+  const code = await listAfter(options, async (folder, diverter) => {
+    installWrappers(folder, path.resolve(controlPath(state)), diverter)
+    if (folder === systemFolder) await prepareShells(state)
+  })
+  if (code === 0 && !existsSync(path.join(options.folder, 'crm_diff')))
+    process.stderr.write("muster: warning: pcs and crmsh also need crm_diff, from Pacemaker's command-line tools\n")
+  return code
+}
+
+export function remove(options: ToolsOptions): Promise<number> {
+  const { state = systemFolders.node } = options
+  return listAfter(options, (folder, diverter) => {
+    removeWrappers(folder, diverter)
+    if (folder !== systemFolder) return
+    removeStandIn()
+    rmSync(path.join(state, checkpointLink), { force: true })
+  })
+}
+
+async function listAfter(
+  options: ToolsOptions,
+  change: (folder: string, diverter: typeof byDpkg) => Promise<void> | void,
+): Promise<number> {
+  const folder = path.resolve(options.folder)
   if (!existsSync(folder)) return refuse(`there is no folder ${folder}`)
-  const isSystem = folder === '/usr/sbin'
+  const isSystem = folder === systemFolder
   const isPackaged = isSystem && existsSync('/usr/bin/dpkg-divert') && existsSync('/var/lib/dpkg/status')
-  const diverter = isPackaged ? byDpkg : byRenaming
   try {
-    if (install) installWrappers(folder, path.resolve(controlPath(state)), diverter)
-    if (remove) removeWrappers(folder, diverter)
-    if (install && isSystem) await prepareShells(state)
-    if (remove && isSystem) {
-      removeStandIn()
-      rmSync(path.join(state, checkpointLink), { force: true })
-    }
+    await change(folder, isPackaged ? byDpkg : byRenaming)
   } catch (error) {
     return refuse(`cannot change ${folder}: ${(error as Error).message.trim()}`)
   }
@@ -53,8 +69,6 @@ export async function run({
   const width = Math.max(...files.map(file => file.length))
   for (const file of files) process.stdout.write(`${file.padEnd(width)}  ${stateOf(file)}\n`)
   if (isSystem && hasStandIn()) process.stdout.write(`${standInUnit} is a stand-in, for crmsh\n`)
-  if (install && !existsSync(path.join(folder, 'crm_diff')))
-    process.stderr.write("muster: warning: pcs and crmsh also need crm_diff, from Pacemaker's command-line tools\n")
   return 0
 }
 

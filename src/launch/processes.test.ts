@@ -244,7 +244,7 @@ describe('the command line', () => {
     expect(await refused('status', '--state', at('nowhere'))).toEqual([4, expect.stringContaining('ENOENT')])
     writeFileSync(at('two.conf'), printCorosyncConf(await confOf(2)))
     writeFileSync(at('faults.txt'), '1s kill 9\n')
-    const faulty = await refused('cluster', '--config', at('two.conf'), '--faults', at('faults.txt'))
+    const faulty = await refused('cluster', '--config', at('two.conf'), '--fault-script', at('faults.txt'))
     expect(faulty).toEqual([4, expect.stringContaining('faults.txt:1:9: error CF030')])
     const full = await refused('cluster', '--config', at('two.conf'), '--directory', folder)
     expect(full).toEqual([4, expect.stringContaining('is neither empty nor')])

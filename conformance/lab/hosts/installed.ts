@@ -14,8 +14,8 @@ export function installedMuster(name: string, checkout: string): Stack {
       await host.shell(`cp ${firstCib} /etc/muster/cib.xml`)
     },
     start: host => host.shell('systemctl start muster'),
-    replace: (host, cib) => host.run('muster', 'resources', '--replace', cib),
-    standby: (host, node, on) => host.run('muster', 'resources', on ? '--standby' : '--online', node),
+    replace: (host, cib) => host.run('muster', 'cib', 'replace', '--force', cib),
+    standby: (host, node, on) => host.run('muster', 'node', on ? 'standby' : 'online', node),
   }
 }
 

@@ -14,7 +14,7 @@ export function muster(name: string, checkout: string, trace?: string): Stack {
   const main = path.resolve(checkout, 'dist/src/cli/main.js')
   if (!existsSync(main)) throw new Error(`${checkout} is not a built checkout of Muster: ${main} is missing`)
   const cli = [process.execPath, main]
-  const resources = [...cli, 'resources', '--state', state]
+  const command = (...words: readonly string[]): string[] => [...cli, ...words, '--state', state]
   const node = [...cli, 'node', '--config', '/etc/corosync/corosync.conf', '--state', state, '--cib', firstCib]
   const tracing = trace === undefined ? [] : ['--trace', `/var/log/${trace}`]
   return {
@@ -25,9 +25,9 @@ export function muster(name: string, checkout: string, trace?: string): Stack {
     install: host => host.shell(`mkdir ${state}`),
     start: host => host.daemon('muster', ...node, '--id', String(host.id), ...tracing),
     status: host => statusOf(host).catch(() => undefined),
-    replace: (host, cib) => host.run(...resources, '--replace', cib),
-    standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
-    promote: (host, clone, node) => host.run(...resources, '--move', clone, '--promoted', '--node', node),
+    replace: (host, cib) => host.run(...command('cib', 'replace', '--force', cib)),
+    standby: (host, node, on) => host.run(...command('node', on ? 'standby' : 'online', node)),
+    promote: (host, clone, node) => host.run(...command('resource', 'move', clone, node, '--promoted')),
     tools: `${state}/tools`,
     withTraceFile: () => muster(name, checkout, 'trace.jsonl'),
   }

@@ -34,14 +34,14 @@ export class Shell {
     copyFileSync(path.join(packageRoot(), 'conformance/lab/hosts/systemctl'), c.first.disk('usr/local/sbin/systemctl'))
     if (c.stack.kind !== 'muster') return
     await c.first.shell(ownPrograms)
-    await this.#muster('--install')
+    await this.#muster('install')
     await this.run('dpkg-divert --list', /local diversion of \/usr\/sbin\/cibadmin/)
   }
 
   /** Removing the wrappers must leave no trace. */
   async close(): Promise<void> {
     if (this.#c.stack.kind !== 'muster') return
-    await this.#muster('--remove')
+    await this.#muster('remove')
     await this.run('diff -r --no-dereference /run/programs /usr/sbin && dpkg-divert --list', /^$/)
   }
 
@@ -83,7 +83,7 @@ export class Shell {
     return result
   }
 
-  #muster(flag: string): Promise<void> {
-    return this.#c.first.shell('"$@"', process.execPath, mainProgram, 'tools', flag)
+  #muster(action: string): Promise<void> {
+    return this.#c.first.shell('"$@"', process.execPath, mainProgram, 'tools', action)
   }
 }

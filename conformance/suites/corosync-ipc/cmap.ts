@@ -231,7 +231,7 @@ async function dynamicNodelist(open: Open): Promise<void> {
 }
 
 async function inCib(ring: Ring, names: string): Promise<void> {
-  const script = `muster cib --state /var/lib/muster --no-status | sed -n 's/.*<node .*uname="\\([^"]*\\)".*/\\1/p' | xargs`
+  const script = `muster cib export --state /var/lib/muster --no-status | sed -n 's/.*<node .*uname="\\([^"]*\\)".*/\\1/p' | xargs`
   await ring.prints(ring.first, script, new RegExp(`^${names}\\s*$`))
 }
 

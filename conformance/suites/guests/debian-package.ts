@@ -39,7 +39,7 @@ async function run(lab: Guests): Promise<undefined> {
     await lab.prints(1, '/usr/sbin/crm_mon -1', /Online: \[ g1 g2 \]/)
   }
 
-  await lab.on(2, 'muster tools --install')
+  await lab.on(2, 'muster tools install')
   for (const guest of [1, 2]) await lab.on(guest, `dpkg --purge muster-ha; ! ${hasAddress} | grep 10.78.0.100`)
   await lab.each('test -s /var/lib/muster/current-cib.xml; test -s /etc/muster/cib.xml; test ! -e /usr/lib/muster-ha')
   await lab.on(1, 'test ! -e /usr/sbin/cibadmin; test -z "$(dpkg-divert --list "/usr/sbin/*")"')
@@ -55,7 +55,7 @@ async function run(lab: Guests): Promise<undefined> {
 async function belowPacemaker(lab: Guests): Promise<undefined> {
   const pids = 'systemctl show --value -p MainPID corosync pacemaker | xargs'
   await lab.write('/etc/corosync/corosync.conf', corosyncConf(lab.ids))
-  await lab.on(1, `${installDropIn}; muster tools --install; systemctl start pacemaker`)
+  await lab.on(1, `${installDropIn}; muster tools install; systemctl start pacemaker`)
   await lab.prints(1, 'crm_mon -1', /Current DC: g1 \(version 2\.1\.5-/)
   const before = (await lab.on(1, pids)).split(' ')
   await lab.on(1, 'test ! -e /var/lib/muster/traces; echo MUSTER_RECORD=256M >>/etc/default/muster')

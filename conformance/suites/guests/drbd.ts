@@ -40,7 +40,7 @@ function resourceFile(handler: string): string {
 /** Starts a group of a file system and these resources on DRBD, with g1 as the primary. Pacemaker's own tools are deleted. */
 async function startOnDrbd(lab: Guests, services: readonly string[], handler = handlers.constraint): Promise<void> {
   await lab.write('/etc/drbd.d/r0.res', resourceFile(handler), nodes)
-  await lab.each('muster tools --install; rm /usr/sbin/*.distrib; mkdir -p /srv/data', nodes)
+  await lab.each('muster tools install; rm /usr/sbin/*.distrib; mkdir -p /srv/data', nodes)
   await lab.each('drbdadm create-md --force r0; drbdadm up r0; drbdadm wait-connect r0', nodes)
   await lab.on(1, 'drbdadm new-current-uuid --clear-bitmap r0/0; drbdadm primary r0; mkfs.ext4 -q /dev/drbd0')
   await lab.prints(1, 'drbdadm secondary r0 && echo done', /^done$/)
@@ -141,9 +141,9 @@ function handlerExits(lab: Guests, guest: number, code: number): Promise<void> {
 
 function powerLoss(lab: Guests): Promise<string> {
   return underWrites(lab, async serves => {
-    await lab.on(1, 'muster resources --standby g1')
+    await lab.on(1, 'muster node standby g1')
     await serves(2)
-    await lab.on(2, 'muster resources --online g1')
+    await lab.on(2, 'muster node online g1')
     await inSync(lab)
     expectFenced(lab)
 
@@ -187,9 +187,9 @@ function linkCut(lab: Guests): Promise<string> {
 /** Both halves of a pair keep quorum. The primary loses the race, and must not have taken its peer for reachable. */
 function partition(lab: Guests): Promise<string> {
   return underWrites(lab, async serves => {
-    await lab.on(1, 'muster resources --standby g1')
+    await lab.on(1, 'muster node standby g1')
     await serves(2)
-    await lab.on(2, 'muster resources --online g1')
+    await lab.on(2, 'muster node online g1')
     await inSync(lab)
     lab.setSwitch('stay-off', true)
     await lab.act('cut-between', 1, 2)
@@ -270,9 +270,9 @@ async function nfs(lab: Guests): Promise<string> {
     await lab.until('the client can write', async () => (await written()).length >= before + 10)
   }
   await serves(1)
-  await lab.on(1, 'muster resources --standby g1')
+  await lab.on(1, 'muster node standby g1')
   await serves(2)
-  await lab.on(2, 'muster resources --online g1')
+  await lab.on(2, 'muster node online g1')
   await inSync(lab)
   lab.setSwitch('stay-off', true)
   await lab.act('off', 2)

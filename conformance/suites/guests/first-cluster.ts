@@ -40,7 +40,7 @@ async function run(lab: Guests): Promise<string> {
   }
   await empty(lab)
   for (const heading of ['Install', 'Replicate the disk', 'Form the cluster']) await follow(heading)
-  await lab.prints(1, 'muster resources --wait >/dev/null && crm_mon -1', /Online: \[ g1 g2 \]/)
+  await lab.prints(1, 'muster resource status --wait >/dev/null && crm_mon -1', /Online: \[ g1 g2 \]/)
   lab.expect('curl prints the page', (await follow('Add the service')).includes('Welcome to nginx'))
 
   await lab.prints(1, 'cat /proc/drbd', /ro:Primary\/Secondary ds:UpToDate\/UpToDate/)
@@ -53,7 +53,7 @@ async function run(lab: Guests): Promise<string> {
   lab.expect(`the page has at most ${mostCommands} commands; it has ${commands}`, commands <= mostCommands)
   const remark = `${commands} commands`
 
-  await lab.prints(1, 'muster resources --wait >/dev/null && crm_mon -1', /Online: \[ g1 g2 \]/)
+  await lab.prints(1, 'muster resource status --wait >/dev/null && crm_mon -1', /Online: \[ g1 g2 \]/)
   const printed = await follow('Change and restore it')
   lab.expect(
     `the page is served again: ${printed}`,

@@ -25,7 +25,7 @@ async function mountEverywhere(lab: Guests): Promise<void> {
   const options = { 'no-quorum-policy': 'freeze' }
   await lab.write('/etc/default/muster', 'MUSTER_OPTIONS="--corosync-ipc --cib /etc/muster/cib.xml"\n')
   await lab.write('/etc/lvm/lvmlocal.conf', 'global {\nuse_lvmlockd = 1\n}\n')
-  await lab.each('muster tools --install; rm /usr/sbin/*.distrib; mkdir -p /srv/shared')
+  await lab.each('muster tools install; rm /usr/sbin/*.distrib; mkdir -p /srv/shared')
   await configure(lab, cib([power, locking], [], options))
   await lab.each('systemctl start muster')
   for (const guest of lab.ids) await lab.prints(guest, journalOf(), /start of lvmlockd\S* done/)
@@ -36,7 +36,7 @@ async function mountEverywhere(lab: Guests): Promise<void> {
     '<rsc_colocation id="with" rsc="storage-clone" with-rsc="locking-clone" score="INFINITY"/>',
   ]
   await lab.write('/root/cib.xml', cib([power, locking, storage], constraints, options), [1])
-  await lab.on(1, 'muster resources --replace /root/cib.xml')
+  await lab.on(1, 'muster cib replace --force /root/cib.xml')
   for (const guest of lab.ids) await mounted(lab, guest)
 }
 

@@ -135,7 +135,7 @@ async function watchdog(lab: Guests): Promise<undefined> {
   lab.setSwitch('fence-fails', true)
   // As a kernel with the attributes would show it, so that the restarted daemon leaves the device alone.
   await lab.on(1, 'echo active >/sys/class/watchdog/watchdog1/state; systemctl kill --kill-whom=main -s KILL muster')
-  await lab.prints(2, 'muster resources', /cheap.*g[23]/)
+  await lab.prints(2, 'muster resource status', /cheap.*g[23]/)
   lab.expect('g1 was reset before its resource moved', /softdog: Initiating panic/.test(lab.read('1/console')))
   for (const log of await lab.each(journalOf(), [2, 3]))
     lab.expect('the log names the watchdog', /g1 is assumed to have been reset/.test(log) && !/has fenced/.test(log))
@@ -153,7 +153,7 @@ async function hungController(lab: Guests): Promise<undefined> {
   lab.setSwitch('fence-fails', true)
   await lab.on(1, 'touch /run/hang')
   await lab.on(2, 'timeout 5 /var/lib/muster/tools/crm_attribute -N g2 -n rack -v 1 || true')
-  await lab.prints(2, 'muster resources', /cheap.*g[23]/)
+  await lab.prints(2, 'muster resource status', /cheap.*g[23]/)
   lab.expect('g1 was reset before its resource moved', /softdog: Initiating panic/.test(lab.read('1/console')))
   for (const id of [2, 3])
     lab.expect(`g${id} was not reset`, !/softdog: Initiating panic/.test(lab.read(`${id}/console`)))

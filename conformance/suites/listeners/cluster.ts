@@ -63,7 +63,14 @@ export class TestCluster {
     })
     for (const id of [1, 2]) {
       const tls = ['--registry', '--tls', path.join(files.tls, members[id - 1] as string)]
-      this.#run(`member${id}`, 'node', booth, id, ...tls, '--cib', id === 1 ? files.state('node1') : 'true')
+      this.#run(
+        `member${id}`,
+        'node',
+        booth,
+        id,
+        ...tls,
+        ...(id === 1 ? ['--site-state', files.state('node1')] : ['--ticket-command', 'true']),
+      )
     }
     await this.#until('the ticket is granted and the satellite has a parent', async () => {
       await this.#ask('member1', { do: 'ticket-grant', ticket: 'shop', immediate: true }).catch(() => undefined)

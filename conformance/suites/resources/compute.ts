@@ -57,7 +57,7 @@ export function computeCluster(
       name: 'a restart that is abandoned: the dependent gets a settling stop',
       needs: [],
       play: async (_, expect) => {
-        await type(`resources --set network fail=start@gamma --wait`, { code: 3 })
+        await type(`resource set network fail=start@gamma --wait`, { code: 3 })
         await expect('it is settled', now => now.settled && stopsOf('gamma').length === 2)
         // The instances on the other nodes may or may not have started again by then.
         same(
@@ -73,8 +73,8 @@ export function computeCluster(
       play: async () => {
         same('lost nodes', linesOf('alerts').filter(isLost), [])
         forget()
-        await type('resources --restart compute-clone')
-        await type('resources --restart compute-clone --node beta')
+        await type('resource restart compute-clone')
+        await type('resource restart compute-clone beta')
         same('the stops', stopsOf('beta'), ['local -', 'local -'])
       },
     },

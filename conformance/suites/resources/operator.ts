@@ -3,7 +3,7 @@ import { stateFile } from './operator-cib.ts'
 import { check, type Session, same } from './operator-session.ts'
 import type { Scenario } from './scenarios.ts'
 
-/** The commands of `muster resources`. Each scenario leaves the cluster as it found it. */
+/** The operator's daily commands. Each scenario leaves the cluster as it found it. */
 export function commandScenarios(
   folder: string,
   { type, begin, where, promoted, journal }: Session,
@@ -21,24 +21,24 @@ export function commandScenarios(
           now => now.settled && now.of('web').on.length > 0 && now.of('db').promoted !== undefined,
         )
         const move = [/Move +address +alpha -> beta/, /Move +web +alpha -> beta/]
-        await type('resources --move site --node beta --dry-run', { prints: move })
+        await type('resource move site beta --dry-run', { prints: move })
         same('after the dry run', site(), [['alpha'], ['alpha']])
-        await type('resources --move site --node beta --wait', { on: 'gamma', prints: move })
+        await type('resource move site beta --wait', { on: 'gamma', prints: move })
         same('after the move', site(), [['beta'], ['beta']])
-        await type('resources --ban site --node gamma')
-        await type('resources --ban site --node alpha --dry-run', {
+        await type('resource ban site gamma')
+        await type('resource ban site alpha --dry-run', {
           prints: [/No resource would/, /no longer survive.*\n.*beta is lost: address and web stay down/],
         })
-        await type('resources --move web --node gamma --wait', {
+        await type('resource move web gamma --wait', {
           code: 3,
           prints: [/not achieved: web is active on beta/],
         })
         await type('policy --why address', { prints: [/cli-ban-site-on-gamma/] })
         await type('check --live', { code: 1, prints: [/cli-ban-site-on-gamma/] })
-        await type('resources --clear site')
-        await type('resources --ban site --wait')
+        await type('resource clear site')
+        await type('resource ban site --wait')
         same('after the ban', site(), [['alpha'], ['alpha']])
-        await type('resources --clear site')
+        await type('resource clear site')
       },
     },
     {
@@ -47,10 +47,10 @@ export function commandScenarios(
       play: async () => {
         const first = promoted()[0]
         const other = first === 'beta' ? 'gamma' : 'beta'
-        await type(`resources --move db-clone --promoted --node ${other} --wait`)
+        await type(`resource move db-clone ${other} --promoted --wait`)
         same('promoted', promoted(), [other])
-        await type('resources --clear db-clone')
-        await type(`resources --attribute ${first} master-db=100 ${onSatellites ? '' : '--transient '}--wait`)
+        await type('resource clear db-clone')
+        await type(`node attribute ${first} master-db=100 ${onSatellites ? '' : '--transient '}--wait`)
         same('promoted', [promoted(), where('db').length], [[first], 3])
       },
     },
@@ -63,9 +63,9 @@ export function commandScenarios(
           'web is recovered',
           now => now.settled && now.of('web').failures.length > 0 && !now.of('web').failedOn,
         )
-        await type('resources --maintenance on --resource site --wait')
-        await type('resources --disable site --wait', { code: 3, prints: [/web is active on alpha, and unmanaged/] })
-        await type('resources', {
+        await type('maintenance on --resource site --wait')
+        await type('resource disable site --wait', { code: 3, prints: [/web is active on alpha, and unmanaged/] })
+        await type('resource status', {
           on: 'beta',
           prints: [
             /Resource Group: site:\n.*address.*Started alpha \(disabled, maintenance\)/,
@@ -75,10 +75,10 @@ export function commandScenarios(
           ],
         })
         same('in maintenance', site(), [['alpha'], ['alpha']])
-        await type('resources --maintenance off --resource site --wait')
+        await type('maintenance off --resource site --wait')
         same('disabled', site(), [[], []])
-        await type('resources --cleanup site')
-        await type('resources --enable site --wait')
+        await type('resource cleanup site')
+        await type('resource enable site --wait')
         same('enabled', site(), [['alpha'], ['alpha']])
         await expect('no failure is left', now => now.resources.every(one => one.failures.length === 0))
       },
@@ -88,15 +88,15 @@ export function commandScenarios(
       needs: [],
       play: async (_, expect) => {
         const before = [startOf('address', 'alpha'), startOf('web', 'alpha')]
-        await type('resources --restart address')
+        await type('resource restart address')
         same(
           'restarted',
           [startOf('address', 'alpha'), startOf('web', 'alpha')].map((at, i) => at > (before[i] ?? 0)),
           [true, true],
         )
         const known = journal().length
-        await type('resources --set slow delay=2s --wait')
-        const command = begin('resources --restart slow', 'beta')
+        await type('resource set slow delay=2s --wait')
+        const command = begin('resource restart slow', 'beta')
         await expect('slow is being stopped', now => now.of('slow').doing.includes('stop on gamma'))
         command.signal('SIGINT')
         check(
@@ -112,9 +112,9 @@ export function commandScenarios(
       name: 'a node dies during its restart of a resource and cannot be fenced: the status says what to do',
       needs: [],
       play: async (nodes, expect) => {
-        await type('resources --disable power --wait')
+        await type('resource disable power --wait')
         // No command runs on a satellite, so none dies with it.
-        const command = onSatellites ? undefined : begin('resources --restart slow', 'beta')
+        const command = onSatellites ? undefined : begin('resource restart slow', 'beta')
         if (command) await expect('slow is being stopped', now => now.of('slow').doing.includes('stop on gamma'))
         await nodes.node('beta').kill()
         rmSync(stateFile(folder, 'db', 'beta'))
@@ -124,17 +124,17 @@ export function commandScenarios(
             prints: [/slow may stay stopped.*resource enable slow/],
           })
         await expect('fencing fails', now => now.notes.some(one => one.includes('muster fence confirm beta')))
-        await type('resources --confirm-fenced beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
-        await type('resources --confirm-fenced beta --wait')
-        await type('resources', {
+        await type('fence confirm beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
+        await type('fence confirm beta --wait')
+        await type('resource status', {
           prints: [
             /OFFLINE: \[ beta \]/,
             ...(command ? [/slow is held stopped by a restart.*resource enable slow/] : []),
           ],
         })
         if (command) same('slow', journal().at(-1), 'gamma stop')
-        await type('resources --enable power')
-        await type('resources --enable slow --wait')
+        await type('resource enable power')
+        await type('resource enable slow --wait')
         same('slow', journal().at(-1), 'gamma start')
         await nodes.node('beta').start()
         await expect('beta is back', now => now.settled && now.of('db').on.length === 3)
@@ -146,12 +146,12 @@ export function commandScenarios(
       play: async (nodes, expect) => {
         // Among ring nodes, the next loss would cost quorum.
         const prints = [/Fence +beta/, onSatellites ? /Stop +db +on beta/ : /gamma is lost/]
-        await type('resources --fence beta --dry-run', { prints })
+        await type('fence reboot beta --dry-run', { prints })
         same('fenced by the dry run', nodes.logged(/node 2 was fenced/), false)
-        await type('resources --fence beta')
+        await type('fence reboot beta')
         await expect('its process was killed', () => nodes.logged(/node 2 was fenced/))
         await expect('beta is back', now => now.settled && now.of('db').on.length === 3 && where('db').length === 3)
-        await type('resources --fence-history', {
+        await type('fence history', {
           on: 'beta',
           prints: [
             /reboot of beta FAILED/,

@@ -82,7 +82,7 @@ async function commands(folder: Folder): Promise<void> {
 async function library(folder: Folder): Promise<void> {
   await compile(folder)
   await folder.node('simulate.js').exits(0)
-  await folder.muster('run Counter --simulate --seed 1 --app codec.js --trace all.jsonl').exits(0)
+  await folder.muster('simulate nodes Counter --seed 1 --app codec.js --trace all.jsonl').exits(0)
   await folder.muster('conform all.jsonl').exits(0)
   const client = folder.node('node.js', '2')
   await client.prints('runs Wanting')

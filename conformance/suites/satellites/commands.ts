@@ -6,7 +6,7 @@ export async function commands(fixture: Fixture): Promise<void> {
   const { fleet, crowd, conf, observer, expect } = fixture
   const third = conf.satellites.length / 3
   const satellites = (node: number, words: string, code: number, pattern: RegExp) =>
-    runs(fixture, ['satellites', ...words.split(' '), '--state', fleet.folderOf(node)], code, pattern)
+    runs(fixture, ['satellite', ...words.split(' '), '--state', fleet.folderOf(node)], code, pattern)
   const loads = async () => {
     await settled(fixture)
     const parents = Object.values(await crowd.parents())

@@ -11,7 +11,7 @@ import { type CampaignData, campaignOf } from './campaign.ts'
 import type { ClusterOptions } from './cluster.ts'
 import { superviseCampaign } from './supervised-campaign.ts'
 
-interface SimulateOptions extends Partial<ClusterOptions> {
+interface SimulateOptions extends Partial<Omit<ClusterOptions, 'faults' | 'directory' | 'views'>> {
   readonly runs?: number
   readonly mutant?: string
   readonly faultyScheduler?: boolean
@@ -36,8 +36,6 @@ export async function run(options: SimulateOptions): Promise<number> {
 
 async function simulate(options: SimulateOptions): Promise<number> {
   const { seed = Date.now() % 1_000_000, runs = 100, duration = 60 } = options
-  const live = (['faults', 'directory', 'views'] as const).find(flag => options[flag] !== undefined)
-  if (live) throw new ConfigurationError(`--${live} cannot be combined with --simulate`)
   if (runs < 1) throw new ConfigurationError('--runs must be at least 1')
   if (duration > longestDuration) throw new ConfigurationError(`--duration must be at most ${longestDuration}`)
   const { steer: steered } = options

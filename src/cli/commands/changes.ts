@@ -22,3 +22,10 @@ export function forAnyChange(verb: Verb): Verb {
     .option(...json)
   return refusingRepeats(complete)
 }
+
+/** For a verb that waits only with `--wait`. */
+export function refusingIdleTimeout(verb: Verb): Verb {
+  return verb.hook('preAction', () => {
+    if (verb.opts().timeout !== undefined && !verb.opts().wait) verb.error('error: --timeout needs --wait')
+  })
+}

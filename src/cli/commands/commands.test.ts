@@ -19,7 +19,7 @@ const leaves = Object.values(commands).flat().flatMap(leavesOf)
 test('every action has an example that calls it with options that it lists', () => {
   for (const [words, verb] of leaves) {
     expect(verb.examples, words).not.toEqual([])
-    const listed = verb.options.filter(one => !one.hidden).map(one => one.long)
+    const listed = verb.options.map(one => one.long)
     for (const example of verb.examples) {
       expect(example).toContain(`muster ${words}`)
       for (const flag of example.match(/--[\w-]+/g) ?? []) expect(listed).toContain(flag)

@@ -1,9 +1,9 @@
 import { Option } from 'commander'
-import type { Ask } from '../shared/live.ts'
 import { forAnyChange } from './changes.ts'
 import { Noun } from './noun.ts'
-import { state, withState } from './operating.ts'
-import { json, setExitCode, Verb, wholeNumber } from './verb.ts'
+import { calling, onNode } from './on-node.ts'
+import { state } from './operating.ts'
+import { json, Verb, wholeNumber } from './verb.ts'
 
 /* The commands that show and change the configuration without XML. */
 
@@ -11,32 +11,6 @@ const text = () => import('../resources/configure/text.ts')
 const objects = () => import('../resources/configure/objects.ts')
 const satellites = () => import('../resources/configure/satellites.ts')
 const listings = () => import('../resources/configure/listings.ts')
-
-type Run = (options: never, ...operands: never[]) => Promise<number>
-type RunOnNode = (node: Ask, options: never, ...operands: never[]) => Promise<number>
-
-function calling(verb: Verb, load: () => Promise<Run>): Verb {
-  return verb.action(async () => {
-    const [{ withErrorReport }, run] = await Promise.all([import('../resources/change.ts'), load()])
-    return setExitCode(
-      withErrorReport(verb.parent?.name() ?? '', () => run(verb.opts() as never, ...(verb.processedArgs as never[]))),
-    )
-  })
-}
-
-function onNode<Name extends string>(
-  verb: Verb,
-  load: () => Promise<Record<NoInfer<Name>, RunOnNode>>,
-  name: Name,
-): Verb {
-  return calling(verb, async () => {
-    const [{ nodeAt }, module] = await Promise.all([import('../shared/live.ts'), load()])
-    return (options, ...operands) =>
-      withState<{ readonly state: string }>(options, given => module[name](nodeAt(given.state), options, ...operands), [
-        'node',
-      ])
-  })
-}
 
 function query(verb: Verb): Verb {
   return verb.option(...state).option(...json)

@@ -3,7 +3,7 @@ import { satelliteNodeActions } from './configure.ts'
 import { Noun } from './noun.ts'
 import { satelliteActions } from './operating.ts'
 import { nodeActions } from './resources.ts'
-import { json, promises, released, setExitCode, Verb, wholeNumber } from './verb.ts'
+import { json, promises, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 function daemon(verb: Verb): Verb {
   return verb
@@ -82,12 +82,10 @@ const runNode: Verb = daemon(
   .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .option('--replication <file>', 'what this site replicates and accepts, and its own values')
-  .action(async ({ ticketCommand, siteState, ...given }) => {
-    // Up to release 0.2.0, `--cib` also stood for these two.
-    const cib = given.cib ?? ticketCommand ?? siteState
-    if (given.cib === undefined && cib !== undefined && given.config === undefined)
+  .action(async options => {
+    const hasTarget = (options.ticketCommand ?? options.siteState) !== undefined
+    if (hasTarget && !(options.config && (await import('../../formats/input/detect.ts')).isBooth(options.config)))
       runNode.error('error: --ticket-command and --site-state need --config with a booth.conf')
-    const options = { ...given, ...(cib !== undefined && { cib }) }
     const { loadFrugally } = await import('../node/v8-tuning.ts')
     return setExitCode((await loadFrugally(() => import('../node/node.ts'))).run(options))
   })
@@ -119,29 +117,21 @@ export const satellite: Noun = new Noun('satellite', 'run a node outside the rin
   actions: [runSatellite, ...satelliteActions, ...satelliteNodeActions],
 })
 
-export const cluster: Verb = released(
-  new Verb(
-    'cluster',
-    'run all nodes of a corosync.conf on loopback, inject faults, and check the traces',
-    'muster cluster --config corosync.conf --seed 7',
-  )
-    .option('--config <file>', 'the corosync.conf (required)')
-    .addOption(
-      new Option('--fault-script <file>', 'inject these faults, with lines such as `2s kill 3`').conflicts('faults'),
-    )
-    .option('--seed <n>', 'inject random faults from this seed', wholeNumber)
-    .option('--duration <seconds>', 'how long to run', wholeNumber)
-    .option('--directory <folder>', 'folder for traces and state')
-    .option('--views <group>', 'add this group with views, and run one member process per node')
-    .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
-    .option(...json),
-  ...['--faults <script>', '--simulate', '--steer', '--variant <numbers>', '--logs', '--mutant <name>'],
-  new Option('--runs <n>').argParser(wholeNumber),
-).action(async ({ faultScript, ...given }, verb) => {
-  const options = { ...given, ...(faultScript !== undefined && { faults: faultScript }) }
-  if (options.simulate) return setExitCode((await import('../cluster/simulate.ts')).run(options))
-  if (options.config === undefined) verb.error("error: required option '--config <file>' not specified")
-  for (const flag of ['runs', 'steer', 'variant', 'logs', 'mutant'])
-    if (flag in options) verb.error(`error: --${flag} is an option of muster simulate cluster`)
-  return setExitCode((await import('../cluster/cluster.ts')).run(options))
-})
+export const cluster: Verb = new Verb(
+  'cluster',
+  'run all nodes of a corosync.conf on loopback, inject faults, and check the traces',
+  'muster cluster --config corosync.conf --seed 7',
+)
+  .option('--config <file>', 'the corosync.conf (required)')
+  .option('--fault-script <file>', 'inject these faults, with lines such as `2s kill 3`')
+  .option('--seed <n>', 'inject random faults from this seed', wholeNumber)
+  .option('--duration <seconds>', 'how long to run', wholeNumber)
+  .option('--directory <folder>', 'folder for traces and state')
+  .option('--views <group>', 'add this group with views, and run one member process per node')
+  .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
+  .option(...json)
+  .action(async ({ faultScript, ...options }, verb) => {
+    // As a required option, it would hide the error for a stray operand.
+    if (options.config === undefined) verb.error("error: required option '--config <file>' not specified")
+    return setExitCode((await import('../cluster/cluster.ts')).run({ ...options, faults: faultScript }))
+  })

@@ -70,9 +70,7 @@ function bodyOf(definition: Definition): readonly string[] {
 }
 
 function optionsOf(verb: Verb): readonly string[] {
-  return verb.options
-    .filter(option => !option.hidden)
-    .flatMap(option => ['.TP', `\\fB${text(option.flags)}\\fR`, text(help.optionDescription(option))])
+  return verb.options.flatMap(option => ['.TP', `\\fB${text(option.flags)}\\fR`, text(help.optionDescription(option))])
 }
 
 /** Escapes what roff would interpret, or would print as a typographic character. */

@@ -3,28 +3,25 @@ import type { Verb } from './verb.ts'
 
 interface NounParts {
   readonly actions: readonly Verb[]
-  /** Runs if no action is named. If it is not among `actions`, it is the form of an earlier release, and the help omits it. */
+  /** The one of `actions` that runs if none is named. */
   readonly otherwise?: Verb
 }
 
 /** A command whose next word is an action: `muster resource move web beta`. */
 export class Noun extends Command {
   readonly actions: readonly Verb[]
-  /** The listed action that runs if none is named. */
+  /** The action that runs if none is named. */
   readonly usual: Verb | undefined
-  readonly #otherwise: Verb | undefined
 
   constructor(name: string, about: string, { actions, otherwise }: NounParts) {
     super(name)
     this.actions = actions
-    this.#otherwise = otherwise
-    this.usual = actions.find(one => one === otherwise)
+    this.usual = otherwise
     this.description(about)
-      .usage(otherwise && this.usual ? '[action]' : '<action>')
+      .usage(otherwise ? '[action]' : '<action>')
       .helpCommand(false)
     this.commandsGroup('Actions:')
     for (const action of actions) this.addCommand(action, { isDefault: action === otherwise })
-    if (otherwise && !this.usual) this.addCommand(otherwise, { isDefault: true, hidden: true })
     const usual = this.usual ? `Without an action: ${this.usual.name()}. ` : ''
     this.addHelpText('after', `\n${usual}muster ${name} ACTION --help shows its options and examples.`)
   }
@@ -33,8 +30,7 @@ export class Noun extends Command {
     super.copyInheritedSettings(parent).helpCommand(false)
     for (const action of this.commands) {
       action.copyInheritedSettings(this)
-      const words = action === this.#otherwise && !this.usual ? this.name() : `${this.name()} ${action.name()}`
-      action.showHelpAfterError(`(muster ${words} --help shows its use)`)
+      action.showHelpAfterError(`(muster ${this.name()} ${action.name()} --help shows its use)`)
     }
     return this.showHelpAfterError(`(muster ${this.name()} --help lists the actions)`)
   }
@@ -47,9 +43,8 @@ export class Noun extends Command {
     // The complaint of an action that was not named would hide the other actions.
     if (words.length === 0 && this.usual?.registeredArguments.some(one => one.required)) this.help({ error: true })
     if (word === undefined || word.startsWith('-')) return words
-    if (this.actions.some(one => [one.name(), ...one.aliases()].includes(word)))
-      return [word, ...words.toSpliced(at, 1)]
-    if (this.#otherwise?.registeredArguments.length) return words
+    if (this.actions.some(one => one.name() === word)) return [word, ...words.toSpliced(at, 1)]
+    if (this.usual?.registeredArguments.length) return words
     return this.error(`error: unknown action ${word}; expected ${this.actions.map(one => one.name()).join(', ')}`)
   }
 }

@@ -1,8 +1,7 @@
-import { Option } from 'commander'
 import type { DaemonKind } from '../../runtime/control/state-folder.ts'
 import { refuse } from '../shared/refuse.ts'
 import { Noun } from './noun.ts'
-import { json, released, setExitCode, Verb, wholeNumber } from './verb.ts'
+import { json, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 export const state = [
   '--state <folder>',
@@ -19,80 +18,90 @@ export const status: Verb = new Verb(
   .option(...json)
   .action(async options => setExitCode(withState(options, (await import('../status.ts')).run)))
 
-function callingQuorum(verb: Verb, translate: (...operands: number[]) => object = () => ({})): Verb {
+type Run = (options: never, ...operands: never[]) => Promise<number>
+
+/** Lets a verb call the function `name` of a module, with its options and operands, for a daemon of one of these kinds. */
+function withDaemon<Name extends string>(
+  verb: Verb,
+  load: () => Promise<Record<NoInfer<Name>, Run>>,
+  name: Name,
+  kinds?: readonly DaemonKind[],
+): Verb {
   return verb
     .option(...state)
     .option(...json)
     .action(async () => {
-      const options = { ...verb.opts(), ...translate(...verb.processedArgs) }
-      return setExitCode(withState(options as never, (await import('../quorum.ts')).run))
+      const run = (await load())[name]
+      const operands = verb.processedArgs as never[]
+      return setExitCode(
+        withState(verb.opts<{ state: string }>(), options => run(options as never, ...operands), kinds),
+      )
     })
 }
 
-const quorumStatus = callingQuorum(
-  released(
-    new Verb('status', 'show the votes, and whether there is quorum', 'muster quorum status --watch').option(...watch),
-    ...['--expected <votes>', '--votes <votes>', '--node <nodeid>'].map(one => new Option(one).argParser(wholeNumber)),
-    '--cancel-wait-for-all',
-  ),
+const votes = () => import('../quorum.ts')
+
+const quorumStatus = withDaemon(
+  new Verb('status', 'show the votes, and whether there is quorum', 'muster quorum status --watch').option(...watch),
+  votes,
+  'status',
 )
 
 export const quorum: Noun = new Noun('quorum', 'show quorum or change votes, like corosync-quorumtool', {
   otherwise: quorumStatus,
   actions: [
     quorumStatus,
-    callingQuorum(
+    withDaemon(
       new Verb('expected', 'set the expected votes on all nodes', 'muster quorum expected 1').argument(
         '<votes>',
         '',
         wholeNumber,
       ),
-      expected => ({ expected }),
+      votes,
+      'setExpected',
     ),
-    callingQuorum(
+    withDaemon(
       new Verb('votes', 'set the votes of a node (default: the local one)', 'muster quorum votes 2 3')
         .argument('<votes>', '', wholeNumber)
         .argument('[nodeid]', '', wholeNumber),
-      (votes, node) => ({ votes, node }),
+      votes,
+      'setVotes',
     ),
-    callingQuorum(
+    withDaemon(
       new Verb(
         'cancel-wait-for-all',
         'stop waiting for absent nodes, on all nodes',
         'muster quorum cancel-wait-for-all',
       ),
-      () => ({ cancelWaitForAll: true }),
+      votes,
+      'cancelWaitForAll',
     ),
   ],
 })
 
-function steering(verb: Verb, action: readonly string[] = [verb.name()]): Verb {
-  if (verb.name() !== 'list')
-    verb.option('--timeout <seconds>', 'how long to wait for the satellites that move (default: 60)', wholeNumber)
-  return verb
-    .option(...state)
-    .option(...json)
-    .action(async () => {
-      const [name = '', ...operands] = [...action, ...verb.args]
-      const { run } = await import('../satellites.ts')
-      return setExitCode(withState(verb.opts<{ state: string }>(), options => run(name, operands, options), ['node']))
-    })
+const parents = () => import('../satellites.ts')
+
+function steering(name: 'move' | 'drain' | 'undrain' | 'rebalance', verb: Verb): Verb {
+  verb.option('--timeout <seconds>', 'how long to wait for the satellites that move (default: 60)', wholeNumber)
+  return withDaemon(verb, parents, name, ['node'])
 }
 
 /** The actions of `muster satellite` that are sent to a ring node. */
 export const satelliteActions: readonly Verb[] = [
-  new Verb('list', 'show the satellites and their parents', 'muster satellite list'),
-  new Verb('move <satellite> <node>', 'give it another parent', 'muster satellite move compute1 beta'),
-  new Verb('drain <node>', 'move all satellites off this parent, and keep them off', 'muster satellite drain alpha'),
-  new Verb('undrain <node>', 'let it be a parent again', 'muster satellite undrain alpha'),
-  new Verb('rebalance', 'spread the satellites over the parents', 'muster satellite rebalance'),
-].map(verb => steering(verb))
-
-/** The name of these actions up to release 0.2.0. */
-export const satellites: Verb = steering(
-  new Verb('satellites <action> [operands...]', 'the earlier form of satellite'),
-  [],
-)
+  withDaemon(new Verb('list', 'show the satellites and their parents', 'muster satellite list'), parents, 'list', [
+    'node',
+  ]),
+  steering(
+    'move',
+    new Verb('move <satellite> <node>', 'give it another parent', 'muster satellite move compute1 beta'),
+  ),
+  steering(
+    'drain',
+    new Verb('drain <node>', 'move all satellites off this parent, and keep them off', 'muster satellite drain alpha'),
+  ),
+  steering('undrain', new Verb('undrain <node>', 'let it be a parent again', 'muster satellite undrain alpha')),
+  steering('rebalance', new Verb('rebalance', 'spread the satellites over the parents', 'muster satellite rebalance')),
+]
 
 const viewList: Verb = new Verb('list', 'show each group with views, and why it is blocked', 'muster view list')
   .option(...state)

@@ -7,11 +7,11 @@ import { cluster, node, satellite } from './daemons.ts'
 import { conform, recheck, report, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
 import type { Definition } from './noun.ts'
-import { quorum, reload, satellites, status, view } from './operating.ts'
+import { quorum, reload, status, view } from './operating.ts'
 import { about, parserOf } from './parser.ts'
 import { policy } from './policy.ts'
 import { evidence, fmt, gen, lsp, mutate, newProject, test } from './protocols.ts'
-import { fence, maintenance, property, resource, resources } from './resources.ts'
+import { fence, maintenance, property, resource } from './resources.ts'
 import { run } from './run.ts'
 import { setup } from './setup.ts'
 import { simulate } from './simulate.ts'
@@ -51,5 +51,5 @@ export const commands: Readonly<Record<string, readonly Definition[]>> = {
 
 /** Builds the parser of the command line. */
 export function program(): Command {
-  return parserOf(commands, [resources, satellites, manualPages, names])
+  return parserOf(commands, [manualPages, names])
 }

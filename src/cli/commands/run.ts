@@ -16,10 +16,6 @@ function addresses(text: string, before: Readonly<Record<number, string>> = {}):
   return { ...before, ...Object.fromEntries(pairs) }
 }
 
-const real = (flags: string, about: string): Option => new Option(flags, about).conflicts('simulate')
-/** Up to release 0.2.0, `muster simulate nodes` was `muster run --simulate`. */
-const simulated = (flags: string): Option => new Option(flags).conflicts('node').hideHelp()
-
 /** Adds the options that a real node and a simulation share. */
 export function runOptions(verb: Verb, duration: string): Verb {
   return verb
@@ -34,23 +30,17 @@ export const run: Verb = runOptions(
   'stop after this long',
 )
   .option('--json', 'log JSON lines')
-  .addOption(real('--node <id>', 'which node of the model to run').argParser(wholeNumber))
-  .addOption(
-    real(
-      '--signal <signal>',
-      'signal to deliver at startup, as on stdin: Put(n: 1), or JSON; may be repeated',
-    ).argParser(repeated),
+  .option('--node <id>', 'which node of the model to run', wholeNumber)
+  .option(
+    '--signal <signal>',
+    'signal to deliver at startup, as on stdin: Put(n: 1), or JSON; may be repeated',
+    repeated,
   )
+  .option('--address <id=host[:port]>', 'address of a node (default: 127.0.0.1); may be repeated', addresses)
+  .option('--port <base>', 'node N listens on this port plus N (default: 7400)', wholeNumber)
+  .option('--listen <host[:port]>', 'bind to this address instead of its own')
   .addOption(
-    real('--address <id=host[:port]>', 'address of a node (default: 127.0.0.1); may be repeated').argParser(addresses),
+    new Option('--transport <name>', "override the transport implied by the model's links").choices(['udp', 'tcp']),
   )
-  .addOption(real('--port <base>', 'node N listens on this port plus N (default: 7400)').argParser(wholeNumber))
-  .addOption(real('--listen <host[:port]>', 'bind to this address instead of its own'))
-  .addOption(real('--transport <name>', "override the transport implied by the model's links").choices(['udp', 'tcp']))
-  .addOption(real('--state <folder>', 'folder for persistent state (default: .muster/MODEL)'))
-  .addOption(simulated('--simulate'))
-  .addOption(simulated('--seed <n>').argParser(wholeNumber))
-  .addOption(simulated('--runs <n>').argParser(wholeNumber))
-  .addOption(simulated('--max-seconds <s>').argParser(wholeNumber))
-  .addOption(simulated('--operator'))
+  .option('--state <folder>', 'folder for persistent state (default: .muster/MODEL)')
   .action(async (model, options) => setExitCode((await import('../run/run.ts')).run(model, options)))

@@ -1,8 +1,7 @@
-import { Option } from 'commander'
 import { Noun } from './noun.ts'
-import { refusingRepeats, released, setExitCode, Verb } from './verb.ts'
+import { refusingRepeats, setExitCode, Verb } from './verb.ts'
 
-function calling(verb: Verb): Verb {
+function calling(name: 'create' | 'add' | 'remove', verb: Verb): Verb {
   const complete = verb
     .option('--root <folder>', 'use etc/corosync and etc/muster below this folder', '/')
     .option(
@@ -10,23 +9,19 @@ function calling(verb: Verb): Verb {
       "replace existing files, keeping numbered backups; change the nodes despite the check's findings",
     )
     .option('--dry-run', 'print and check the files, and write nothing')
-  return refusingRepeats(complete).action(async (operand: string | string[], options) => {
-    const { run } = await import('../setup/setup.ts')
-    return setExitCode(Array.isArray(operand) ? run(operand, options) : run([], { ...options, [verb.name()]: operand }))
-  })
+  return refusingRepeats(complete).action(async (operand, options) =>
+    setExitCode((await import('../setup/setup.ts'))[name](operand, options)),
+  )
 }
 
 const create = calling(
-  released(
-    new Verb(
-      'create [name=address...]',
-      'write the corosync.conf, key and first CIB of a new cluster',
-      'muster setup create alpha=192.0.2.1 beta=192.0.2.2 gamma=192.0.2.3',
-      'muster setup create --name shop alpha=192.0.2.1,198.51.100.1 beta=192.0.2.2,198.51.100.2',
-    ).addOption(new Option('--name <name>', 'name of the cluster (default: muster)').conflicts(['add', 'remove'])),
-    new Option('--add <name=address>').conflicts('remove'),
-    '--remove <name>',
-  ),
+  'create',
+  new Verb(
+    'create [name=address...]',
+    'write the corosync.conf, key and first CIB of a new cluster',
+    'muster setup create alpha=192.0.2.1 beta=192.0.2.2 gamma=192.0.2.3',
+    'muster setup create --name shop alpha=192.0.2.1,198.51.100.1 beta=192.0.2.2,198.51.100.2',
+  ).option('--name <name>', 'name of the cluster (default: muster)'),
 )
 
 export const setup: Noun = new Noun('setup', 'write the files of a new cluster, or add or remove a node', {
@@ -34,6 +29,7 @@ export const setup: Noun = new Noun('setup', 'write the files of a new cluster, 
   actions: [
     create,
     calling(
+      'add',
       new Verb(
         'add <name=address>',
         'add a node to the files',
@@ -41,6 +37,9 @@ export const setup: Noun = new Noun('setup', 'write the files of a new cluster, 
         'muster setup add --satellite compute1=192.0.2.101',
       ).option('--satellite', 'add it as a satellite, outside the ring'),
     ),
-    calling(new Verb('remove <name>', 'remove a node or a satellite from the files', 'muster setup remove delta')),
+    calling(
+      'remove',
+      new Verb('remove <name>', 'remove a node or a satellite from the files', 'muster setup remove delta'),
+    ),
   ],
 })

@@ -30,9 +30,7 @@ const nodes = runOptions(
   .option('--max-seconds <s>', 'start no further run after this long', wholeNumber)
   .option('--operator', "send the signals of the world's operator even with --app")
   .option(...json)
-  .action(async (model, options) =>
-    setExitCode((await import('../run/run.ts')).run(model, { ...options, simulate: true })),
-  )
+  .action(async (model, options) => setExitCode((await import('../run/run.ts')).simulateNodes(model, options)))
 
 const cluster = new Verb(
   'cluster',

@@ -20,12 +20,6 @@ export class Verb extends Command {
   }
 }
 
-/** Adds options of earlier releases, which keep working and which the help omits. */
-export function released(verb: Verb, ...options: readonly (Option | string)[]): Verb {
-  for (const option of options) verb.addOption((typeof option === 'string' ? new Option(option) : option).hideHelp())
-  return verb
-}
-
 /** Sets the exit code rather than exiting, so that buffered output is still written. */
 export async function setExitCode(code: Promise<number>): Promise<void> {
   process.exitCode = await code

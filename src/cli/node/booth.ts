@@ -5,7 +5,7 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
-import { openMetrics, readListen } from '../../runtime/control/metrics-server.ts'
+import { type Listen, openMetrics, openWhenPossible, readListen } from '../../runtime/control/metrics-server.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import { realClock } from '../../runtime/host/clock.ts'
 import { setHeapPolicy } from '../../runtime/host/heap.ts'
@@ -31,6 +31,11 @@ const misuse = 4
 export async function run(options: NodeOptions): Promise<number> {
   // A member computes little, so it needs only a small heap.
   setHeapPolicy('frugal')
+  if (options.cib !== undefined)
+    return fail('--cib requires a corosync.conf; a ticket member takes --site-state or --ticket-command')
+  const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
+  if (metrics === null)
+    return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9665, found ${options.metrics}`)
   const conf = await loadBooth(options.config)
   if (!conf) return misuse
   if (conf.defaults.manual && conf.tickets.length === 0) return fail(`${conf.file}: there is no ticket`)
@@ -41,7 +46,8 @@ export async function run(options: NodeOptions): Promise<number> {
   if (typeof tls === 'string') return fail(tls)
   const machines = await generatedMachines(memberMachines)
   if (machines.size < memberMachines.length) return fail('there is no machine for tickets: npm run gen')
-  const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
+  const command =
+    role === 'site' ? (options.ticketCommand ?? options.siteState ?? findCommand('crm_ticket')) : undefined
   const { registry = false, floating = false, waitForAll: waitsForAll = false } = options
   const { file, name = path.parse(file).name } = conf
   const cib =
@@ -92,7 +98,7 @@ export async function run(options: NodeOptions): Promise<number> {
       services: [
         boothServices(options, { self, key, command, folder }),
         member => (cib ? [introduction(member, cib, path.resolve(control)), stopTimes(member, cib, folder)] : []),
-        member => metricsServer(member, options.metrics),
+        member => metricsServer(member, metrics),
       ],
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
       ...(tls && { tls }),
@@ -111,19 +117,11 @@ export async function run(options: NodeOptions): Promise<number> {
   }
 }
 
-/** Earlier releases ignored `--metrics` at a member, so a wrong address does not keep it from starting. */
-async function metricsServer({ daemon }: Member, given: string | undefined): Promise<Service[]> {
-  if (given === undefined) return []
-  try {
-    const address = readListen(given)
-    if (!address) throw new Error(`expected [ADDRESS:]PORT such as 127.0.0.1:9665, found ${given}`)
-    const server = await openMetrics(address, daemon.metrics)
-    daemon.log('metrics', `metrics at ${server.url}`)
-    return [server]
-  } catch (error) {
-    daemon.log('metrics', `no metrics are served: --metrics: ${(error as Error).message}`, 'error')
-    return []
-  }
+async function metricsServer({ daemon }: Member, listen: Listen | undefined): Promise<Service[]> {
+  if (listen === undefined) return []
+  const server = await openWhenPossible(listen, () => openMetrics(listen, daemon.metrics), daemon)
+  daemon.log('metrics', `metrics at ${server.url}`)
+  return [server]
 }
 
 type LocalMember = {

@@ -24,8 +24,12 @@ export interface NodeOptions {
   readonly views?: readonly string[]
   /** The node ids that take part in views, separated by commas; the default is all nodes. */
   readonly viewNodes?: string
-  /** For a corosync.conf, the CIB to run. For a booth.conf, the command or node's state folder that receives ticket changes. */
+  /** For a corosync.conf: the CIB to run. */
   readonly cib?: string
+  /** For a booth.conf: the command that receives ticket changes. */
+  readonly ticketCommand?: string
+  /** For a booth.conf: the state folder of the node that receives ticket changes. */
+  readonly siteState?: string
   /** For a booth.conf: registry mode, in which a ticket never has two owners. */
   readonly registry?: boolean
   /** For a booth.conf: the member is a resource of its site's cluster. */

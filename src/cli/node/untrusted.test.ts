@@ -34,7 +34,7 @@ const readable = (name: string) => refusal(`${name}: users other than the owner 
 
 test('a daemon does not start with a key that others can read', async () => {
   const key = saved('key', 'k'.repeat(64))
-  expect(await start(boothConf(`authfile = ${key}\n`), '--cib', 'true')).toMatchObject(readable('key'))
+  expect(await start(boothConf(`authfile = ${key}\n`), '--ticket-command', 'true')).toMatchObject(readable('key'))
   const encrypted = 'crypto_cipher: aes256\ncrypto_hash: sha256'
   expect(await start(corosyncConf(`transport: udpu\n${encrypted}\nkeyfile: ${key}`))).toMatchObject(readable('key'))
   expect(await start(corosyncConf(`${encrypted}\nkey: ${'k'.repeat(200)}`))).toMatchObject(readable('corosync.conf'))
@@ -42,7 +42,7 @@ test('a daemon does not start with a key that others can read', async () => {
     { name: 'one', addresses: ['127.97.0.1'], from: Date.now(), until: Date.now() + 86_400_000 },
   ])
   fs.chmodSync(at('tls/one/key.pem'), 0o644)
-  expect(await start(boothConf(), '--cib', 'true', '--registry', '--tls', at('tls/one'))).toMatchObject(
+  expect(await start(boothConf(), '--ticket-command', 'true', '--registry', '--tls', at('tls/one'))).toMatchObject(
     readable('key.pem'),
   )
 })
@@ -53,7 +53,7 @@ test('neither a daemon nor a command uses a state folder that others can write t
   const why = refusal('other users can write to')
   expect(await start(corosyncConf('transport: udpu'), '--state', at('open'))).toMatchObject(why)
   expect(await start(corosyncConf('transport: udpu'), '--control', at('open/control'))).toMatchObject(why)
-  expect(await muster('cib', '--state', at('open'))).toMatchObject(why)
+  expect(await muster('cib', 'export', '--state', at('open'))).toMatchObject(why)
   expect(fs.readdirSync(at('open'))).toEqual([])
 })
 

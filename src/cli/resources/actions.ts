@@ -1,7 +1,5 @@
 import { shellWord } from '../../core/shell.ts'
-import { printVerbatim } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { keepingStandby } from '../../policy/edits/standby.ts'
 import { idOf, lineageOf, membersOf, nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
@@ -12,22 +10,6 @@ import { membersIn, stranded, vacated } from './goals.ts'
 // The actions on resources and nodes that are more than one edit of the CIB.
 
 const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, node))
-
-/** Unlike `muster cib replace` it checks no version, and keeps standby that was set by command. */
-export function replacing(cib: string, inFile: (line: string) => string): Change {
-  return {
-    make: cibChange({ do: 'resources-configure', cib }, inFile, 'checked').make,
-    propose: async (node, live) => {
-      // That module needs the scheduler, which would slow the start of every other command.
-      const given = (await import('../../runtime/resources/cib/changes.ts')).parsed(cib)
-      if ('error' in given) throw new Refusal(given.error)
-      const kept = keepingStandby(live, given)
-      // Line numbers are meaningful to the operator only if the file is sent unchanged.
-      const [text, reword] = kept === given ? [cib, inFile] : [printVerbatim(kept), undefined]
-      return cibChange({ do: 'cib-replace', cib: text }, reword, 'checked').propose(node, live)
-    },
-  }
-}
 
 export function standby(name: string, on: boolean): Change {
   return {

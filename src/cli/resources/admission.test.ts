@@ -26,7 +26,7 @@ async function start(cib: string, options = {}) {
   return {
     node,
     typed,
-    exported: async () => (await typed('cib --no-status')).stdout,
+    exported: async () => (await typed('cib export --no-status')).stdout,
     tool: (name: ToolName, ...args: string[]) => call(controlPath(node.folder), name, args),
     saved: (text: string): string => {
       writeFileSync(path.join(node.folder, 'file.xml'), text)
@@ -39,9 +39,11 @@ test('a misspelt section is refused by every command, and no resource stops', as
   const { node, typed, exported, tool, saved } = await start(cibOf())
   const [before, file] = [await exported(), saved(misspelt)]
   const why = '3:9: <resource> cannot be in <configuration>; did you mean resources?'
-  for (const line of [`resources --replace ${file}`, `cib --force --replace ${file}`])
-    for (const more of ['', ' --dry-run'])
-      expect(await typed(line + more)).toMatchObject({ status: 1, stderr: expect.stringContaining(`${file}:${why}`) })
+  for (const more of ['', ' --dry-run'])
+    expect(await typed(`cib replace ${file} --force${more}`)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining(`${file}:${why}`),
+    })
   expect(await tool('cibadmin', '-R', '-x', file)).toMatchObject({ code: 78, stderr: expect.stringContaining(why) })
   expect(await loadCib(file, [])).toMatchObject({ cluster: undefined, findings: expect.stringContaining('CB014') })
   expect((await loadCib(file, [], { stored: true })).cluster).toBeDefined()
@@ -69,12 +71,12 @@ test('cibadmin exits with 78 for any violation of the schema', async () => {
 
 test('a stored CIB with a mistake can be changed and repaired, and only a rollback brings the mistake back', async () => {
   const { typed, exported, tool, saved } = await start(cibOf(badScore))
-  expect((await typed('resources --set web port=80')).status).toBe(0)
-  expect((await typed(`cib --replace ${saved((await exported()).replace('"80"', '"81"'))}`)).status).toBe(0)
+  expect((await typed('resource set web port=80')).status).toBe(0)
+  expect((await typed(`cib replace ${saved((await exported()).replace('"80"', '"81"'))}`)).status).toBe(0)
   expect((await tool('cibadmin', '-M', '-X', '<rsc_location id="away" score="-INFINITY"/>')).code).toBe(0)
   const named = { stderr: expect.stringContaining('"-INFINTY"') }
   expect(await typed(`cib replace ${saved(cibOf(badScore))} --force`)).toMatchObject({ status: 1, ...named })
-  expect(await typed('cib --rollback 1')).toMatchObject({ status: 0, ...named })
+  expect(await typed('cib rollback 1')).toMatchObject({ status: 0, ...named })
 })
 
 const promoted = '<rsc_location id="l" rsc="web" node="alpha" score="1" role="Promoted"/>'
@@ -117,7 +119,6 @@ test('no command or tool stores a mask', async () => {
     'node attribute alpha db_password=***',
     'property set token=****** --force',
     `cib replace ${file} --force`,
-    `resources --replace ${file}`,
   ])
     expect([line, await typed(line)]).toMatchObject([line, { status: 1, ...why }])
   for (const [name, ...args] of [
@@ -186,18 +187,19 @@ test('with enable-acl, no tool or command serves another CIB_user than root or h
   const denied = { stdout: '', stderr: expect.stringContaining('Permission denied') }
   for (const name of toolNames) expect(await tool(name)).toMatchObject({ code: 4, ...denied })
   expect(await tool('crm_resource', '-r', 'web', '-m', '-p', 'target-role', '-v', 'Stopped')).toMatchObject({ code: 4 })
-  for (const line of ['cib', 'resources', 'resources --set web port=1']) expect(await typed(line)).toMatchObject(denied)
+  for (const line of ['cib export', 'resource status', 'resource set web port=1'])
+    expect(await typed(line)).toMatchObject(denied)
   vi.stubEnv('CIB_file', file)
   expect(await tool('cibadmin', '-Q')).toMatchObject({ code: 4, ...denied })
   vi.stubEnv('CIB_file', '')
   vi.stubEnv('CIB_user', 'hacluster')
-  expect([(await tool('cibadmin', '-Q')).code, (await typed('cib')).status, node.calls]).toEqual([0, 0, []])
+  expect([(await tool('cibadmin', '-Q')).code, (await typed('cib export')).status, node.calls]).toEqual([0, 0, []])
 })
 
 test('without enable-acl, CIB_user has no effect', async () => {
   const { typed, tool } = await start(cibOf())
   vi.stubEnv('CIB_user', 'nobody')
-  expect([(await tool('cibadmin', '-Q')).code, (await typed('cib')).status]).toEqual([0, 0])
+  expect([(await tool('cibadmin', '-Q')).code, (await typed('cib export')).status]).toEqual([0, 0])
 })
 
 test('crm_node -q exits with 106 without quorum', async () => {
@@ -214,7 +216,7 @@ test('a file gets its missing ids, with a warning, unless they have a meaning', 
   const { cluster, findings } = await loadCib(file, [])
   expect(cluster?.source).toContain('<!-- <nvpair 😀 --><nvpair id="o-a_b-2"')
   expect(findings).toContain('warning CB014: <nvpair> has no id, and is given o-a_b-2')
-  expect(await typed(`cib --force --replace ${file}`)).toMatchObject({ status: 0 })
+  expect(await typed(`cib replace ${file} --force`)).toMatchObject({ status: 0 })
   expect(await exported()).toMatch(/id="constraints-rsc_location".*id="constraints-rsc_location-2"/s)
   expect((await loadCib(saved(cibOf().replace('id="web"', '')), [])).cluster).toBeUndefined()
 })

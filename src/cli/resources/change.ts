@@ -240,27 +240,3 @@ export async function withErrorReport(verb: string, command: () => Promise<numbe
     return refused ? codes.refused : codes.misuse
   }
 }
-
-/** Converts an option's key to its flag: `dryRun` becomes `--dry-run`. */
-export const flagOf = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
-
-/** Returns the single action among the options, or `none`. `takes` lists the options that each action accepts. */
-export function actionIn<Action extends string>(
-  options: object,
-  takes: Readonly<Record<Action | 'none', readonly string[]>>,
-): Action | 'none' {
-  const given = Object.keys(options).filter(key => key !== 'state' && key !== 'json')
-  const [action = 'none', ...more] = given.filter(key => Object.hasOwn(takes, key)) as Action[]
-  if (more.length > 0) throw new Misuse('give only one action')
-  const unsupported = given.find(key => key !== action && !takes[action].includes(key))
-  if (unsupported !== undefined)
-    throw new Misuse(
-      `${flagOf(unsupported)} ${action === 'none' ? 'needs an action that takes it' : `does not go with ${flagOf(action)}`}`,
-    )
-  if (given.includes('timeout') && !given.includes('wait') && action !== 'restart')
-    throw new Misuse('--timeout needs --wait')
-  return action
-}
-
-/** The options that every change accepts. */
-export const changeOptions: readonly string[] = ['dryRun', 'wait', 'timeout']

@@ -6,59 +6,35 @@ import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
-import { type Ask, nodeAt } from '../shared/live.ts'
+import type { Ask } from '../shared/live.ts'
 import {
-  actionIn,
   type Change,
   type ChangeOptions,
   carryOut,
-  changeOptions,
   checkedCib,
   cibChange,
   codes,
   Misuse,
   positionedIn,
-  withErrorReport,
 } from './change.ts'
 
-interface CibOptions extends ChangeOptions {
-  readonly state: string
+// The commands that print the CIB or its history as they are stored, or change it as XML. The exit codes are those of `muster resource`.
+
+interface ExportOptions {
   /** False with `--no-status`. */
   readonly status: boolean
   readonly satellitesAsNodes?: boolean
   readonly epoch?: number
-  readonly replace?: string
-  readonly patch?: string
-  readonly history?: boolean
-  readonly rollback?: number
+  readonly json?: boolean
+}
+
+interface EditOptions extends ChangeOptions {
   readonly ifEpoch?: number
   readonly force?: boolean
   readonly message?: string
 }
 
-const editing = [...changeOptions, 'ifEpoch', 'message']
-const takes = {
-  none: ['noStatus', 'satellitesAsNodes', 'epoch'],
-  history: [],
-  replace: [...editing, 'force'],
-  patch: [...editing, 'force'],
-  rollback: [...editing, 'force'],
-}
-
-/** Prints the CIB or its history, or changes it. The exit codes are those of `muster resource`. */
-export function run(options: CibOptions): Promise<number> {
-  return withErrorReport('cib', async () => {
-    const { status, ...given } = options
-    const action = actionIn({ ...given, ...(!status && { noStatus: true }) }, takes)
-    const node = nodeAt(options.state)
-    if (action === 'none') return exportCib(node, options)
-    if (action === 'history') return showHistory(node, options)
-    const change = await changeOf(options)
-    return carryOut(node, (await import('./configure/revise.ts')).warningOfParameters(change), options)
-  })
-}
-
-async function exportCib(node: Ask, { status, satellitesAsNodes, epoch, json }: CibOptions): Promise<number> {
+export async function exportCib(node: Ask, { status, satellitesAsNodes, epoch, json }: ExportOptions): Promise<number> {
   const answer = await node<{ readonly xml: string }>({ do: 'cib', epoch, status: status && epoch === undefined })
   const xml = satellitesAsNodes ? withSatellitesAsNodes(answer.xml) : answer.xml
   process.stdout.write(json ? `${JSON.stringify({ ...answer, xml })}\n` : xml)
@@ -74,7 +50,7 @@ function withSatellitesAsNodes(xml: string): string {
   return printVerbatim(asMember(readVerbatim(xml, 'the CIB').root as Element))
 }
 
-async function showHistory(node: Ask, { json }: CibOptions): Promise<number> {
+export async function showHistory(node: Ask, { json }: { readonly json?: boolean }): Promise<number> {
   const history = await node<CibHistory>({ do: 'cib-history' })
   process.stdout.write(json ? `${JSON.stringify(history, null, 2)}\n` : historyText(history))
   return codes.done
@@ -93,25 +69,41 @@ function historyText({ oldest, changes }: CibHistory): string {
   ].join('')
 }
 
-async function changeOf({
-  replace,
-  patch,
-  rollback = 0,
-  ifEpoch,
-  force,
-  message: summary,
-}: CibOptions): Promise<Change> {
+export async function replace(node: Ask, options: EditOptions, file: string): Promise<number> {
+  const text = await checkedCib(file)
+  const root = readXml(text, file).root as Element
+  const epoch = options.ifEpoch ?? (options.force ? undefined : epochOf(root, file))
+  const request = { do: 'cib-replace', cib: withoutStatus(text, root), ...editOf(options), epoch } as const
+  return edit(node, cibChange(request, inFile(file), 'checked'), options)
+}
+
+export function patch(node: Ask, options: EditOptions, file: string): Promise<number> {
+  const request = { do: 'cib-patch', patch: patchIn(file), force: options.force, ...editOf(options) } as const
+  return edit(node, cibChange(request, inFile(file)), options)
+}
+
+export function rollback(node: Ask, options: EditOptions, to: number): Promise<number> {
+  return edit(node, cibChange({ do: 'cib-rollback', to, ...editOf(options) }), options)
+}
+
+/** The fields that the requests of all three changes have. */
+interface Edit {
+  readonly epoch: number | undefined
+  readonly summary: string | undefined
+  readonly checkAgents: boolean
+}
+
+function editOf({ ifEpoch, message, force }: EditOptions): Edit {
+  return { epoch: ifEpoch, summary: message, checkAgents: !force }
+}
+
+async function edit(node: Ask, change: Change, options: EditOptions): Promise<number> {
+  return carryOut(node, (await import('./configure/revise.ts')).warningOfParameters(change), options)
+}
+
+function inFile(file: string): (line: string, code?: ErrorCode) => string {
   const advice = 'Export the CIB again and repeat your edit, or use --force'
-  const inFile = (file: string) => (line: string, code?: ErrorCode) =>
-    code === 'stale' ? `${line}. ${advice}` : positionedIn(file)(line)
-  const common = { summary, checkAgents: !force }
-  if (patch !== undefined)
-    return cibChange({ do: 'cib-patch', patch: patchIn(patch), epoch: ifEpoch, force, ...common }, inFile(patch))
-  if (replace === undefined) return cibChange({ do: 'cib-rollback', to: rollback, epoch: ifEpoch, ...common })
-  const text = await checkedCib(replace)
-  const root = readXml(text, replace).root as Element
-  const epoch = ifEpoch ?? (force ? undefined : epochOf(root, replace))
-  return cibChange({ do: 'cib-replace', cib: withoutStatus(text, root), epoch, ...common }, inFile(replace), 'checked')
+  return (line, code) => (code === 'stale' ? `${line}. ${advice}` : positionedIn(file)(line))
 }
 
 function patchIn(file: string): string {
@@ -136,7 +128,7 @@ function textOf(file: string): string {
 function epochOf({ attributes: { epoch = '' } }: Element, file: string): number {
   if (/^\d{1,12}$/.test(epoch)) return Number(epoch)
   throw new Refusal(
-    `${file} has no epoch, so it could undo changes of others. Edit an export of muster cib, or use --force`,
+    `${file} has no epoch, so it could undo changes of others. Edit the output of muster cib export, or use --force`,
   )
 }
 

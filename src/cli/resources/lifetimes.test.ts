@@ -24,26 +24,26 @@ const typed = (line: string) => muster(...line.split(' '), '--state', node.folde
 const crmResource = (line: string) => call(controlPath(node.folder), 'crm_resource', line.split(' '))
 
 test('a ban with a lifetime is predicted, shown with its end, and has no effect after that', async () => {
-  expect((await typed('resources --ban web --lifetime PT30M --dry-run')).stdout).toMatch(/Stop +web/)
-  expect((await typed('resources --ban web --lifetime PT30M --wait')).stdout).toContain('applies for PT30M, or until')
-  expect((await typed('resources')).stdout).toContain('web may not run on alpha until 2031-05-07 00:30:00Z')
+  expect((await typed('resource ban web --lifetime PT30M --dry-run')).stdout).toMatch(/Stop +web/)
+  expect((await typed('resource ban web --lifetime PT30M --wait')).stdout).toContain('applies for PT30M, or until')
+  expect((await typed('resource status')).stdout).toContain('web may not run on alpha until 2031-05-07 00:30:00Z')
   vi.setSystemTime(Date.UTC(2031, 4, 7, 0, 29, 59))
-  await typed('resources --attribute alpha rack=1 --wait')
+  await typed('node attribute alpha rack=1 --wait')
   expect(node.calls).toEqual(['stop web'])
   vi.setSystemTime(Date.UTC(2031, 4, 7, 0, 30))
-  await typed('resources --attribute alpha rack=2 --wait')
+  await typed('node attribute alpha rack=2 --wait')
   expect(node.calls).toEqual(['stop web', 'start web'])
 })
 
 test('a clock that is set back a little does not bring a ban back, but a correction of hours does', async () => {
-  await typed('resources --ban web --lifetime PT30M --wait')
+  await typed('resource ban web --lifetime PT30M --wait')
   for (const [minute, calls] of [
     [31, 2],
     [28, 2],
     [-60, 3],
   ] as const) {
     vi.setSystemTime(Date.UTC(2031, 4, 7, 0, minute))
-    await typed(`resources --attribute alpha minute=${minute} --wait`)
+    await typed(`node attribute alpha minute=${minute} --wait`)
     expect(node.calls).toHaveLength(calls)
   }
 })
@@ -58,15 +58,15 @@ test('crm_resource --clear --expired removes only what has ended, and only of th
 })
 
 test('an invalid lifetime changes nothing', async () => {
-  expect(await typed('resources --ban web --lifetime 5m')).toMatchObject({
+  expect(await typed('resource ban web --lifetime 5m')).toMatchObject({
     status: 4,
     stderr: expect.stringContaining('PT30M'),
   })
-  expect(await typed('resources --ban web --lifetime P99999Y')).toMatchObject({
+  expect(await typed('resource ban web --lifetime P99999Y')).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('too long'),
   })
-  expect((await typed('resources --clear web --lifetime PT1M')).status).toBe(4)
+  expect((await typed('resource clear web --lifetime PT1M')).status).toBe(4)
   expect((await crmResource('--ban -r web -u 300')).code).toBe(64)
-  expect((await typed('cib')).stdout).not.toContain('cli-ban')
+  expect((await typed('cib export')).stdout).not.toContain('cli-ban')
 })

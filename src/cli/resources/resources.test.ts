@@ -34,7 +34,7 @@ describe('an invalid CIB is refused with position and cause, before anything run
     const commands = [
       ['node', '--config', config, '--id', '1', '--state', state, '--cib', files[name]],
       ['cluster', '--config', config, '--directory', state, '--cib', files[name]],
-      ['resources', '--state', state, '--replace', files[name]],
+      ['cib', 'replace', files[name], '--state', state],
     ]
     for (const command of commands) {
       const { status, stderr, stdout } = await muster(...command)
@@ -44,7 +44,7 @@ describe('an invalid CIB is refused with position and cause, before anything run
   })
 })
 
-/** Runs `muster resources` against a node that gives this answer, and returns the result and the requests. */
+/** Runs a command against a node that gives this answer, and returns the result and the requests. */
 async function asking(answer: Json, ...args: readonly string[]) {
   const state = path.join(folder, 'node')
   mkdirSync(state, { recursive: true })
@@ -54,12 +54,12 @@ async function asking(answer: Json, ...args: readonly string[]) {
     return answer
   }
   const control = await openControl(controlPath(state), { answer: served, gone: () => undefined })
-  const ran = await muster('resources', '--state', state, ...args)
+  const ran = await muster(...args, '--state', state)
   await control.close()
   return { ...ran, asked }
 }
 
-describe('muster resources', () => {
+describe('the commands for resources', () => {
   const status = {
     quorate: true,
     settled: true,
@@ -71,29 +71,34 @@ describe('muster resources', () => {
     waitsFor: [],
   }
   test('exits with 0 with quorum, and 2 without', async () => {
-    expect(await asking(status)).toMatchObject({
+    expect(await asking(status, 'resource')).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/^Ring 1\.5: partition with quorum/),
     })
-    expect(await asking({ ...status, quorate: false }, '--json')).toMatchObject({ status: 2 })
+    expect(await asking({ ...status, quorate: false }, 'resource', '--json')).toMatchObject({ status: 2 })
   })
   test.each([
-    [['--standby', 'beta'], { do: 'resources-standby', node: 'beta', on: true }],
-    [['--online', 'beta'], { do: 'resources-standby', node: 'beta', on: false }],
-    [['--cleanup', 'web'], { do: 'resources-cleanup', resource: 'web' }],
-    [['--replace', good], { do: 'resources-configure', cib: expect.stringContaining('<cib>') }],
+    [['node', 'standby', 'beta'], { do: 'resources-standby', node: 'beta', on: true }],
+    [['node', 'online', 'beta'], { do: 'resources-standby', node: 'beta', on: false }],
+    [['resource', 'cleanup', 'web'], { do: 'resources-cleanup', resource: 'web' }],
   ])('%j is asked of the node', async (args, request) => {
     expect(await asking({ done: true }, ...args)).toMatchObject({ status: 0, stdout: 'done\n', asked: [request] })
   })
+  test('a replacement is asked of the node, after the CIB that it replaces', async () => {
+    const asked = [{ do: 'cib' }, { do: 'cib-replace', cib: expect.stringContaining('<cib>') }]
+    expect(await asking({ done: true }, 'cib', 'replace', good, '--force')).toMatchObject({
+      status: 0,
+      stdout: 'done\n',
+      asked,
+    })
+  })
   test('exits with 1 when it is refused, and 4 when no node answers', async () => {
-    const refused = await asking({ error: 'there is no node delta' }, '--standby', 'delta')
-    expect(refused).toMatchObject({ status: 1, stderr: 'muster resources: there is no node delta\n' })
-    const nobody = await muster('resources', '--state', path.join(folder, 'nowhere'))
+    const refused = await asking({ error: 'there is no node delta' }, 'node', 'standby', 'delta')
+    expect(refused).toMatchObject({ status: 1, stderr: 'muster node: there is no node delta\n' })
+    const nobody = await muster('resource', '--state', path.join(folder, 'nowhere'))
     expect(nobody).toMatchObject({ status: 4, stderr: expect.stringMatching(/nowhere: connect ENOENT/) })
   })
-  test('accepts only one action', async () => {
-    const both = await asking(status, '--standby', 'beta', '--online', 'alpha')
-    expect(both).toMatchObject({ status: 4, asked: [], stderr: 'muster resources: give only one action\n' })
-    expect(await asking(status, '--watch', '--cleanup', 'web')).toMatchObject({ status: 4, asked: [] })
+  test('the status is either watched or waited for', async () => {
+    expect(await asking(status, 'resource', '--watch', '--wait')).toMatchObject({ status: 4, asked: [] })
   })
 })

@@ -7,20 +7,20 @@ import { muster } from '../../testing/muster.ts'
 import { linesOf, readSignal } from './signals.ts'
 
 test.each([
-  ['Tickets', '1 (server), 2 (clients), 3 (clients)'],
-  ['Ticket --node 1', 'did you mean Tickets?'],
-  ['Tickets --node 2 --signal Wish', 'expected one of Want, found "Wish"'],
-  ['Tickets --node 1 --seed 1', 'cannot be used with'],
-  ['Tickets --node 1 --address 1', 'as 2=beta:7400'],
-  ['Tickets --simulate --app absent.js', 'absent.js: no such file'],
-  ['Tickets --simulate --runs 0', 'runs: expected an integer of at least 1'],
-])('muster run %s is misuse', async (words, why) => {
-  const ran = await muster('run', ...words.split(' '), '--spec', spec)
+  ['run Tickets', '1 (server), 2 (clients), 3 (clients)'],
+  ['run Ticket --node 1', 'did you mean Tickets?'],
+  ['run Tickets --node 2 --signal Wish', 'expected one of Want, found "Wish"'],
+  ['run Tickets --node 1 --seed 1', "unknown option '--seed'"],
+  ['run Tickets --node 1 --address 1', 'as 2=beta:7400'],
+  ['simulate nodes Tickets --app absent.js', 'absent.js: no such file'],
+  ['simulate nodes Tickets --runs 0', 'runs: expected an integer of at least 1'],
+])('muster %s is misuse', async (words, why) => {
+  const ran = await muster(...words.split(' '), '--spec', spec)
   expect(ran).toMatchObject({ status: 4, stderr: expect.stringContaining(why) })
 })
 
 test('a finding ends with the seed that repeats it', async () => {
-  const simulated = (...more: string[]) => muster('run', 'Credulous', '--simulate', '--spec', spec, ...more)
+  const simulated = (...more: string[]) => muster('simulate', 'nodes', 'Credulous', '--spec', spec, ...more)
   const first = await simulated('--seed', '1')
   const again = await simulated(...first.stdout.trim().split(' ').slice(-4))
   expect([first.status, again.status]).toEqual([1, 1])

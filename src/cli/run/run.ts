@@ -26,7 +26,6 @@ export interface Options {
   readonly listen?: string
   readonly transport?: 'udp' | 'tcp'
   readonly state?: string
-  readonly simulate?: boolean
   readonly seed?: number
   readonly runs?: number
   readonly maxSeconds?: number
@@ -37,21 +36,33 @@ export interface Options {
 /** How long the app may keep the process alive after the node has ended. */
 const exitGraceMs = 2000
 
-/**
- * Runs one node of a model on the real network, or all of its nodes in a simulation. The exit code is 0 if the node was stopped or no
- * violation was found, and 1 if the node halted on an error or a violation was found. It is 2 if simulation runs ended early because they
- * had too many events per simulated second (`flooded`), and 4 for misuse.
- */
-export async function run(name: string, options: Options): Promise<number> {
-  try {
-    const appModule = options.app === undefined ? {} : await importApp(options.app)
-    const model = await loadModel(name, { ...appModule, spec: options.spec })
-    if (options.simulate) return await simulated(model, appModule, options)
-    if (options.node !== undefined) return await real(model, options.node, appModule, options)
+/** Runs one node of a model on the real network. The exit code is 0 if it was stopped, 1 if it halted on an error, and 4 for misuse. */
+export function run(name: string, options: Options): Promise<number> {
+  return withModel(name, options, (model, appModule) => {
+    if (options.node !== undefined) return real(model, options.node, appModule, options)
     const nodes = model.nodes.map(({ id, group }) => (group === 'nodes' ? id : `${id} (${group})`))
     throw new SetupError(
       `select a node of ${name} with --node (${nodes.join(', ')}), or run all with muster simulate nodes`,
     )
+  })
+}
+
+/**
+ * Runs all nodes of a model in a simulation. The exit code is 0 if no violation was found, and 1 if one was. It is 2 if runs ended early
+ * because they had too many events per simulated second (`flooded`), and 4 for misuse.
+ */
+export function simulateNodes(name: string, options: Options): Promise<number> {
+  return withModel(name, options, (model, appModule) => simulated(model, appModule, options))
+}
+
+async function withModel(
+  name: string,
+  { app, spec }: Options,
+  command: (model: Model, appModule: AppModule) => Promise<number>,
+): Promise<number> {
+  try {
+    const appModule = app === undefined ? {} : await importApp(app)
+    return await command(await loadModel(name, { ...appModule, spec }), appModule)
   } catch (error) {
     if (!(error instanceof SetupError)) throw error
     process.stderr.write(`muster: ${error.message.trimEnd()}\n`)

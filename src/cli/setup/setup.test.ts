@@ -20,7 +20,7 @@ function machine(files: Record<string, string | Buffer> = {}) {
     read: (file: string) => fs.readFileSync(at(file), 'latin1'),
     files: () =>
       fs.readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(one => fs.lstatSync(at(one)).isFile()),
-    setup: (line: string) => muster('setup', '--root', root, ...line.split(' ').filter(Boolean)),
+    setup: (line: string) => muster('setup', ...line.split(' ').filter(Boolean), '--root', root),
   }
 }
 
@@ -79,8 +79,8 @@ test.each([
   ['a=192.0.2.1,198.51.100.1 b=192.0.2.2', 'one address for each link'],
   ['a=192.0.2.1 b=2001:db8::2', 'on the same link is IPv4'],
   ['--name a:b a=192.0.2.1', "the cluster's name"],
-  ['--add a=192.0.2.1 b=192.0.2.2', 'one node at a time'],
-  ['--remove a', 'run this on a node'],
+  ['add a=192.0.2.1 b=192.0.2.2', 'too many arguments'],
+  ['remove a', 'run this on a node'],
 ])('%j is refused', async (line, why) => {
   const { setup, files } = machine()
   expect(await setup(line)).toMatchObject({ status: 4, stderr: expect.stringContaining(why) })
@@ -102,9 +102,9 @@ test('adding and removing keep comments, other settings, line ends, encoding and
   const [a, b, c] = [nodeText('a', 1), nodeText('b', 5), nodeText('c', 6)]
   const { setup, read, at } = machine({ [conf]: handwritten(9, '\ttwo_node: 1\n\texpected_votes: 2\n', a + b) })
   fs.chmodSync(at(conf), 0o640)
-  expect((await setup('--add c=192.0.2.6,198.51.100.6')).status).toBe(0)
+  expect((await setup('add c=192.0.2.6,198.51.100.6')).status).toBe(0)
   expect(read(conf)).toBe(handwritten(10, '\texpected_votes: 3\n', `\tdynamic: 1\n${a}${b}${c}`).toString('latin1'))
-  expect((await setup('--remove B')).status).toBe(0)
+  expect((await setup('remove B')).status).toBe(0)
   expect(read(conf)).toBe(
     handwritten(11, '\ttwo_node: 1\n\texpected_votes: 2\n', `\tdynamic: 1\n${a}${c}`).toString('latin1'),
   )
@@ -117,11 +117,11 @@ test('the first CIB follows the nodes and keeps its comments, and the key stays'
   const commented = read(cib).replace('<resources/>', '<!-- soon -->\n    <resources/>')
   fs.writeFileSync(at(cib), commented)
   const before = read(key)
-  await setup('--add d=192.0.2.4')
+  await setup('add d=192.0.2.4')
   expect(read(cib)).toContain('<node id="4" uname="d"/>')
-  await setup('--remove d')
+  await setup('remove d')
   expect([read(cib), read(key)]).toEqual([commented, before])
-  expect(await setup('--remove cc')).toMatchObject({
+  expect(await setup('remove cc')).toMatchObject({
     status: 4,
     stderr: expect.stringContaining('there is no node cc'),
   })
@@ -130,15 +130,15 @@ test('the first CIB follows the nodes and keeps its comments, and the key stays'
 test('a change that makes a split brain possible needs --force', async () => {
   const original = handwritten(1, '\twait_for_all: 0\n', nodeText('a', 1) + nodeText('b', 2) + nodeText('c', 3))
   const { setup, read } = machine({ [conf]: original })
-  expect(await setup('--remove c')).toMatchObject({ status: 1, stderr: expect.stringContaining('causes oneQuorate') })
+  expect(await setup('remove c')).toMatchObject({ status: 1, stderr: expect.stringContaining('causes oneQuorate') })
   expect(read(conf)).toBe(original.toString('latin1'))
-  expect((await setup('--remove c --force')).status).toBe(0)
+  expect((await setup('remove c --force')).status).toBe(0)
 })
 
 test('a pair with a tie-breaker gets no two_node', async () => {
   const nodes = nodeText('a', 1) + nodeText('b', 2) + nodeText('c', 3)
   const { setup, read } = machine({ [conf]: handwritten(1, '\tauto_tie_breaker: 1\n', nodes) })
-  expect((await setup('--remove c')).stdout).toContain('the side with node 1 keeps quorum')
+  expect((await setup('remove c')).stdout).toContain('the side with node 1 keeps quorum')
   expect(read(conf)).not.toContain('two_node')
 })
 

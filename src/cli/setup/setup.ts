@@ -12,36 +12,37 @@ import { changedCluster, newCluster, type Plan } from './plans.ts'
 
 interface SetupOptions {
   readonly name?: string
-  readonly add?: string
-  readonly remove?: string
   readonly satellite?: boolean
   readonly root: string
   readonly force?: boolean
   readonly dryRun?: boolean
 }
 
+export function create(nodes: readonly string[], options: SetupOptions): Promise<number> {
+  return setUp(options, root => {
+    if (nodes.length === 0) throw new WrongRequest('name the nodes, as in: muster setup alpha=192.0.2.1 beta=192.0.2.2')
+    return newCluster(root, options.name ?? 'muster', nodes)
+  })
+}
+
+export function add(node: string, options: SetupOptions): Promise<number> {
+  return setUp(options, root => changedCluster(root, options.satellite ? 'add satellite' : 'add', node))
+}
+
+export function remove(name: string, options: SetupOptions): Promise<number> {
+  return setUp(options, root => changedCluster(root, 'remove', name))
+}
+
 /** Drafts the files, checks them, and only then writes them. It contacts no node. */
-export async function run(nodes: readonly string[], options: SetupOptions): Promise<number> {
+async function setUp(options: SetupOptions, planOf: (root: string) => Plan | Promise<Plan>): Promise<number> {
   try {
-    return await carryOut(await planOf(nodes, options), options)
+    return await carryOut(await planOf(path.resolve(options.root)), options)
   } catch (error) {
     if (error instanceof WrongRequest) return refuse(error.message)
     const { code, syscall, message } = error as NodeJS.ErrnoException
     if (syscall === undefined) throw error
     return refuse(`${message}${code === 'EACCES' ? '; run this as root, or give --root' : ''}`)
   }
-}
-
-async function planOf(
-  nodes: readonly string[],
-  { name = 'muster', add, remove, satellite, root }: SetupOptions,
-): Promise<Plan> {
-  const changed = add ?? remove
-  if (changed === undefined && nodes.length === 0)
-    throw new WrongRequest('name the nodes, as in: muster setup alpha=192.0.2.1 beta=192.0.2.2')
-  if (changed === undefined) return newCluster(path.resolve(root), name, nodes)
-  if (nodes.length > 0) throw new WrongRequest('add or remove one node at a time, so that the others keep quorum')
-  return changedCluster(path.resolve(root), add === undefined ? 'remove' : satellite ? 'add satellite' : 'add', changed)
 }
 
 async function carryOut(plan: Plan, { force, dryRun }: SetupOptions): Promise<number> {

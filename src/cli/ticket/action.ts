@@ -5,15 +5,12 @@ export interface TicketOptions {
   readonly json?: boolean
 }
 
-/** One action of `muster ticket`. `Options` are its own flags. */
-export interface Action<Options = object> {
-  /** As in a usage line: `TICKET NAME [VALUE]`. */
-  readonly operands: string
-  /** The keys of the action's own flags. */
-  readonly flags?: readonly string[]
-  /** An error that it throws is printed, with exit code 4. */
-  readonly run: (operands: readonly string[], options: Options & TicketOptions, ask: Ask) => Promise<Outcome>
-}
+/** One action of `muster ticket`. `Options` are its own flags. An error that it throws is printed, with exit code 4. */
+export type Action<Options = object> = (
+  operands: readonly string[],
+  options: Options & TicketOptions,
+  ask: Ask,
+) => Promise<Outcome>
 
 /** Sends a request to the member, or to a node of its site. Rejects if it does not answer, or answers with an error. */
 export type Ask = <Answer extends Json>(request: {

@@ -6,15 +6,12 @@ import type { Answer, TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { agrees, isInteractive } from '../shared/questions.ts'
 import type { Action, Ask, Outcome } from './action.ts'
 
-export const list: Action = {
-  operands: '',
-  run: async (_operands, _options, ask) => {
-    const answer = await ask<(TicketStatus | SiteTicket)[]>({ do: 'ticket-list' })
-    const lines = answer.map(
-      one => `${one.ticket}: ${'managedBy' in one ? siteText(one) : printOwner(one) + leaseText(one)}`,
-    )
-    return { answer, lines, done: true }
-  },
+export const list: Action = async (_operands, _options, ask) => {
+  const answer = await ask<(TicketStatus | SiteTicket)[]>({ do: 'ticket-list' })
+  const lines = answer.map(
+    one => `${one.ticket}: ${'managedBy' in one ? siteText(one) : printOwner(one) + leaseText(one)}`,
+  )
+  return { answer, lines, done: true }
 }
 
 function leaseText({ leader, expires, manual }: TicketStatus): string {
@@ -28,30 +25,23 @@ function siteText({ granted, standby, managedBy, uncertain }: SiteTicket): strin
   return managedBy === 'hand' ? `${state}; by hand, without a lease` : `${state}; its member does not answer`
 }
 
-export const grant: Action<{ readonly immediate?: boolean; readonly force?: boolean }> = {
-  operands: 'TICKET',
-  flags: ['immediate', 'force'],
-  run: async ([ticket = ''], { immediate, force }, ask) => {
-    if (force) return byHand(ticket, ['grant', 'activate'], ask)
-    const answer = await ask<Answer>({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })
-    const needsForce = answer.result === 'NeedsForce'
-    return needsForce
-      ? { answer, lines: [`${ticket}: not granted: ${grantWarning(ticket)}`], done: false }
-      : outcomeOf(ticket, answer)
-  },
+export const grant: Action<{ readonly immediate?: boolean; readonly force?: boolean }> = async (
+  [ticket = ''],
+  { immediate, force },
+  ask,
+) => {
+  if (force) return byHand(ticket, ['grant', 'activate'], ask)
+  const answer = await ask<Answer>({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })
+  const needsForce = answer.result === 'NeedsForce'
+  return needsForce
+    ? { answer, lines: [`${ticket}: not granted: ${grantWarning(ticket)}`], done: false }
+    : outcomeOf(ticket, answer)
 }
 
-export const revoke: Action<{ readonly force?: boolean }> = {
-  operands: 'TICKET',
-  flags: ['force'],
-  run: async ([ticket = ''], { force }, ask) =>
-    force ? byHand(ticket, ['revoke'], ask) : outcomeOf(ticket, await ask({ do: 'ticket-revoke', ticket })),
-}
+export const revoke: Action<{ readonly force?: boolean }> = async ([ticket = ''], { force }, ask) =>
+  force ? byHand(ticket, ['revoke'], ask) : outcomeOf(ticket, await ask({ do: 'ticket-revoke', ticket }))
 
-export const unmanage: Action = {
-  operands: 'TICKET',
-  run: ([ticket = ''], _options, ask) => byHand(ticket, ['unmanage'], ask),
-}
+export const unmanage: Action = ([ticket = ''], _options, ask) => byHand(ticket, ['unmanage'], ask)
 
 /** A mistyped name must not pass for a revocation. */
 async function byHand(ticket: string, actions: readonly string[], ask: Ask): Promise<Outcome> {
@@ -78,15 +68,11 @@ async function acceptsFencing(ticket: string, nodes: readonly string[]): Promise
   return !isInteractive() || agrees('Revoke it all the same?')
 }
 
-export const release: Action = {
-  operands: 'TICKET',
-  run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-release', ticket })),
-}
+export const release: Action = async ([ticket = ''], _options, ask) =>
+  outcomeOf(ticket, await ask({ do: 'ticket-release', ticket }))
 
-export const forceMembers: Action = {
-  operands: 'TICKET',
-  run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-force-members', ticket })),
-}
+export const forceMembers: Action = async ([ticket = ''], _options, ask) =>
+  outcomeOf(ticket, await ask({ do: 'ticket-force-members', ticket }))
 
 const resultMessages: Readonly<Record<string, string>> = {
   Success: 'done',

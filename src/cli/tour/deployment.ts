@@ -81,7 +81,7 @@ export async function prepareDeployment(folder: string, rebooted: (id: NodeId) =
     ),
     booth: homes.map((home, i) =>
       createProcess(
-        { id: i + 1, config: booth, more: ['--registry', ...(home === undefined ? [] : ['--cib', home])] },
+        { id: i + 1, config: booth, more: ['--registry', ...(home === undefined ? [] : ['--site-state', home])] },
         `booth-${i + 1}`,
       ),
     ),

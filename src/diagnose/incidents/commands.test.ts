@@ -10,7 +10,7 @@ test.each([
   ['db start: ERROR: no space left', '`muster resource status`'],
   ['not quorate: 1 of 3 votes', '`muster quorum`'],
   ['beta is fenced', '"decided to fence"'],
-  ['no fence device or level is configured for beta', '`muster cib`'],
+  ['no fence device or level is configured for beta', '`muster cib show`'],
   ['start of db done', 'Muster recognises nothing wrong'],
 ])("of Muster's line '%s', the remarks name no other stack", async (said, wanted) => {
   const text = await report(`2026-12-26T02:00:00.000Z node 1: ${said}`)

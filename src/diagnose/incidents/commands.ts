@@ -29,7 +29,7 @@ const ofMuster: Commands = {
   inquorate: ofPacemaker.inquorate,
   cleanup: (resource = 'RESOURCE') => `\`muster resource cleanup ${shellWord(resource)}\``,
   fencingReason: '"decided to fence" in the logs of the other nodes',
-  devices: () => 'the fence devices in `muster cib`',
+  devices: () => 'the fence devices in `muster cib show`',
 }
 
 export const ofProxmox: Commands = {

@@ -30,8 +30,8 @@ export function keepingTicketStandby(current: Element, given: Element): Element 
 }
 
 /**
- * Carries over to a replacement CIB any standby that was set by a command, and the settings of a floating ticket member. The files given
- * to `muster resources --replace` do not contain that state.
+ * Carries over to a replacement CIB any standby that was set by a command, and the settings of a floating ticket member. The CIB of a
+ * request `resources-configure` does not contain that state.
  */
 export function keepingStandby(current: Element, given: Element): Element {
   let root = keepingTicketStandby(current, keepingTicketSettings(current, given))

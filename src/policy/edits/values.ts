@@ -122,7 +122,7 @@ function withOwnPair(
   const indirect = holders.find(set => !isPlain(set) || !set.children.some(one => isNamed(one) && idOf(one) !== ''))
   if (indirect)
     throw new WrongRequest(
-      `${name} is set by a rule or an id-ref in ${idOf(resolved(document, indirect))}: change it with muster cib`,
+      `${name} is set by a rule or an id-ref in ${idOf(resolved(document, indirect))}: change it with muster cib replace`,
     )
   if (holders.length > 0 || value === null) return assigned(owner, holders, { name, value })
   const { element } = elementsAt(root)

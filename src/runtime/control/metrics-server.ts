@@ -2,8 +2,10 @@ import { once } from 'node:events'
 import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { type AddressInfo, createServer, isIP, isIPv6, type Socket } from 'node:net'
 import { canonicalAddress } from '../../formats/addresses.ts'
+import type { Assembly } from '../daemon/daemon.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { countRequest } from '../host/heap.ts'
+import { bindLater, isMissingAddress } from '../ring/late-address.ts'
 import { maxHeaderBytes, onFirstRequest } from './first-request.ts'
 
 export interface Listen {
@@ -115,7 +117,7 @@ export async function openMetrics(
   }
 }
 
-export function metricsUrl({ address, port }: Listen): string {
+function metricsUrl({ address, port }: Listen): string {
   return `http://${isIPv6(address) ? `[${address}]` : address}:${port}/metrics`
 }
 
@@ -153,4 +155,17 @@ function answer(request: IncomingMessage, response: ServerResponse, { documents,
 function namesLoopback(host = ''): boolean {
   const name = host.toLowerCase().replace(/:\d+$/, '')
   return name === 'localhost' || isLoopback(name.replace(/^\[(.*)\]$/, '$1'))
+}
+
+/** Opens the server now, or once the machine has its address, because a network that is down must not keep a daemon from starting. */
+export function openWhenPossible(
+  listen: Listen,
+  open: () => Promise<MetricsServer>,
+  { system, log }: Pick<Assembly, 'system' | 'log'>,
+): Promise<MetricsServer> {
+  return open().catch(error => {
+    if (!isMissingAddress(error)) throw error
+    const stop = bindLater(open, { what: '--metrics', address: listen.address, clock: system.clock, log })
+    return { url: metricsUrl(listen), close: async () => (await stop())?.close() }
+  })
 }

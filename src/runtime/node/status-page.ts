@@ -4,13 +4,12 @@ import type { Node } from '../../core/stack.ts'
 import { masked } from '../../formats/cib/secrets.ts'
 import { packageRoot } from '../../spec-loader/project.ts'
 import type { Status } from '../control/event-log.ts'
-import { type Documents, type Listen, metricsUrl, openMetrics } from '../control/metrics-server.ts'
+import { type Documents, type Listen, openMetrics, openWhenPossible } from '../control/metrics-server.ts'
 import type { Assembly, Log } from '../daemon/daemon.ts'
 import type { Clock } from '../host/clock.ts'
 import type { Host } from '../host/host.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
 import { resourcesStatus } from '../resources/status.ts'
-import { bindLater, isMissingAddress } from '../ring/late-address.ts'
 import { type LoggedEvent, type Overview, overviewOf } from './overview.ts'
 import type { Peers } from './peers.ts'
 
@@ -51,18 +50,7 @@ export function openStatusPage(
     })
   }
   const page = statusPage(overview)
-  const open = (): ReturnType<typeof openMetrics> => openMetrics(listen, () => sources() && daemon.metrics(), page)
-  // A network that is down must not keep the node out of its cluster.
-  return open().catch(error => {
-    if (!isMissingAddress(error)) throw error
-    const stop = bindLater(open, {
-      what: '--metrics',
-      address: listen.address,
-      clock: daemon.system.clock,
-      log: daemon.log,
-    })
-    return { url: metricsUrl(listen), close: async () => (await stop())?.close() }
-  })
+  return openWhenPossible(listen, () => openMetrics(listen, () => sources() && daemon.metrics(), page), daemon)
 }
 
 /** The read-only page. Its script polls, so that a browser holds no connection. */

@@ -37,6 +37,7 @@ export function installWrappers(folder: string, socket: string, diverter: Divert
     if (!isWrapper(file)) diverter.add(file)
     const code = [
       wrapperMark,
+      '# Write these commands without the dashes: muster tools remove.',
       `case "$CIB_file$CIB_shadow" in '' | ${pacemakersCib}) ;; *) [ ! -x ${original} ] || exec ${original} "$@" ;; esac`,
       `exec ${commandOf('wrapper.js', socket, originalOf(file), tool)} "$@"`,
     ]

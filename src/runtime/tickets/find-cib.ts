@@ -11,7 +11,7 @@ interface FindOptions extends PacemakerOptions {
   readonly nodeBehind?: (command: string) => string | undefined
 }
 
-/** Resolves `--cib` at each call: it names a command, or else the state folder of a node, which need not exist yet. */
+/** Resolves the target of tickets at each call: it names a command, or else the state folder of a node, which need not exist yet. */
 export function findCib(target: string, options: FindOptions): () => Cib {
   const node = nodeCib(target, realSystem)
   let pacemaker: Cib | undefined

@@ -47,7 +47,7 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
 
   async function runSurvey(): Promise<string | undefined> {
     queued = false
-    // An election waits for its answer, even if `--cib` has meanwhile become a command that gives none.
+    // An election waits for its answer, even if the target of tickets has meanwhile become a command that gives none.
     const asked = [...hosts.values()].some(one => viewOf(one).candidacy.surveying)
     if (!floating && !(cib().survey && [...hosts.values()].some(needsSurvey)) && !asked) return undefined
     let found: Survey | undefined

@@ -21,7 +21,7 @@ export const kinds = [
 ] as const
 /** These kinds are drawn separately, for setups with bids or a `before-acquire-handler`. */
 export const registryKinds = ['bid', 'release', 'handler-fails', 'handler-hangs'] as const
-/** These kinds are drawn separately, for setups with replication: `resources --restart` and `--meta` on the ticket's resource. */
+/** These kinds are drawn separately, for setups with replication: `resource restart` and `resource meta` on the ticket's resource. */
 export const replicationKinds = ['restart', 'edit'] as const
 export const satelliteKinds = ['move-satellites'] as const
 /** These kinds are drawn in episodes. */

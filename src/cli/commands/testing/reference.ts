@@ -40,7 +40,7 @@ export function reference(): string {
   const blocks = [
     '# Commands',
     '<!-- Generated from src/cli/commands. To update: npx vitest run src/cli/commands --update -->',
-    'A command is a verb, or a noun and an action: `muster check cib.xml`, `muster resource move web beta`. The forms of earlier\nreleases, such as `muster resources --move`, keep working. The [exit codes](#exit-codes) are at the end of this page.',
+    'A command is a verb, or a noun and an action: `muster check cib.xml`, `muster resource move web beta`.\nThe [exit codes](#exit-codes) are at the end of this page.',
     groups.map(([use, group]) => `- ${use}: ${links(group)}`).join('\n'),
     '`--help` has an example of every action. An option in brackets is explained in its section, or here, or where it last appears above.',
     common.map(one => `- ${meaningOf(one)}`).join('\n'),
@@ -61,7 +61,7 @@ function commonOf(verbs: readonly Verb[]): Option[] {
 }
 
 function ownOptionsOf(verb: Verb): Option[] {
-  return verb.options.filter(option => !option.hidden && !isForAnyChange(option))
+  return verb.options.filter(option => !isForAnyChange(option))
 }
 
 function section(definition: Definition, common: readonly Option[], explained: Map<string, string>): readonly string[] {

@@ -30,6 +30,7 @@ export function writeScript(file: string, code: string, mode = 0o700): void {
   accessSync(file, constants.X_OK)
 }
 
+/** Installed wrappers of every release are known by this line, so it stays as it is, although it spells the commands as options. */
 export const wrapperMark = '# Written by muster tools --install. muster tools --remove restores the original.'
 
 export function isWrapper(file: string): boolean {

@@ -17,7 +17,7 @@ export interface SiteCib {
 
 const timeoutMs = 20_000
 
-/** Resolves `--cib` at each call: it names a `crm_ticket` with `cibadmin` beside it, or a node's state folder. */
+/** Resolves the target of tickets at each call: it names a `crm_ticket` with `cibadmin` beside it, or a node's state folder. */
 export function siteCib(target: string, { ask }: Pick<System, 'ask'>): SiteCib {
   const current = (): SiteCib => {
     const found = statSync(target, { throwIfNoEntry: false })

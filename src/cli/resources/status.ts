@@ -1,0 +1,51 @@
+import { fenceHistoryText, resourcesLine, resourcesText } from '../../report/resources-text.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import { sleep } from '../../runtime/host/timer.ts'
+import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import { type Ask, requestTimeoutMs } from '../shared/live.ts'
+import { type ChangeOptions, codes, timeoutMsOf } from './change.ts'
+import { fencedText, watchFencing } from './fenced.ts'
+
+interface StatusOptions extends Omit<ChangeOptions, 'dryRun'> {
+  readonly watch?: boolean
+}
+
+/** Prints the status. The exit code is 0 with quorum, 2 without, and 3 if `--wait` has timed out. */
+export async function status(node: Ask, options: StatusOptions): Promise<number> {
+  if (options.watch) return follow(node, options)
+  const timeout = timeoutMsOf(options)
+  const timedOut = (error: Error): boolean => {
+    if (!(error instanceof Refusal)) throw error
+    process.stderr.write(`muster resource: ${error.message}\n`)
+    return true
+  }
+  const fencedSince = options.wait ? await watchFencing(node) : undefined
+  const late =
+    options.wait &&
+    (await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs).then(() => false, timedOut))
+  const answer = await node<ResourcesStatus>({ do: 'resources' })
+  process.stdout.write(options.json ? `${JSON.stringify(answer, null, 2)}\n` : resourcesText(answer))
+  for (const name of (await fencedSince?.()) ?? []) process.stderr.write(`warning: ${fencedText(name)}\n`)
+  if (!answer.quorate) return codes.inquorate
+  return late ? codes.unmet : codes.done
+}
+
+export async function fenceHistory(node: Ask, { json }: StatusOptions): Promise<number> {
+  const answer = await node<{ readonly events: readonly FencingEvent[] }>({ do: 'fence-history' })
+  process.stdout.write(json ? `${JSON.stringify(answer, null, 2)}\n` : fenceHistoryText(answer.events))
+  return codes.done
+}
+
+/** On a terminal, each change redraws the page. Otherwise each change prints a line. */
+async function follow(node: Ask, { json }: StatusOptions): Promise<number> {
+  const page = process.stdout.isTTY === true && !json
+  for (let last = ''; ; await sleep(500)) {
+    const answer = await node<ResourcesStatus>({ do: 'resources' })
+    const now = json ? JSON.stringify(answer) : page ? resourcesText(answer) : resourcesLine(answer)
+    if (now === last) continue
+    last = now
+    if (page) process.stdout.write(`\x1b[H\x1b[2J${now}`)
+    else process.stdout.write(json ? `${now}\n` : `${new Date().toISOString()} ${now}\n`)
+  }
+}
