@@ -248,12 +248,7 @@ function print(rows: readonly Row[], { json, uncovered, page }: EvidenceOptions)
 function isStale(file: string, rows: readonly Row[], writes: boolean): boolean {
   const text = readFileSync(file, 'utf8')
   const wanted = withEvidence(text, rows)
-  // A page that release 0.6.0 has written stays current, although it says nothing of operands.
-  const earlier = withEvidence(
-    text,
-    rows.map(row => ({ ...row, operands: 0 })),
-  )
-  if (wanted === text || (earlier === text && !writes)) return false
+  if (wanted === text) return false
   if (writes) writeFileSync(file, wanted)
   const present = new Set(text.split('\n'))
   const missing = wanted.split('\n').filter(line => !present.has(line))

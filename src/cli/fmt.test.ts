@@ -63,19 +63,6 @@ describe('muster fmt', () => {
     expect(await fmt([file('tidy.mu', 'signal A\n')], { check: true })).toBe(0)
   })
 
-  const [a, b, c] = ['a', 'b', 'c'].map(letter => letter.repeat(50))
-  test.each([
-    `use other: ${a},\n  ${b},\n  ${c}\n`,
-    `fn all(): Triple = Triple(\n  a: ${a},\n  b: ${b},\n  c: ${c}\n)\n`,
-  ])('--check also accepts the layout of earlier releases, which is otherwise rewritten (%#)', async text => {
-    const earlier = file('earlier.mu', text)
-    expect(await fmt([earlier], { check: true })).toBe(0)
-    expect(await fmt([file('messy.mu', text.replace('  ', '   '))], { check: true })).toBe(1)
-    await fmt([earlier], {})
-    expect(readFileSync(earlier, 'utf8')).not.toBe(text)
-    expect(await fmt([earlier], { check: true })).toBe(0)
-  })
-
   test('reports syntax errors, still formats the other files, and exits with 4', async () => {
     const wrong = file('a.mu', 'signal 5')
     const messy = file('b.mu', 'signal  A')

@@ -1,6 +1,6 @@
 import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { format, hasEarlierLayout } from '../lang/format.ts'
+import { format } from '../lang/format.ts'
 import { parse } from '../lang/parse.ts'
 import { projectRoot, readSources, specFolder } from '../spec-loader/load.ts'
 import { print } from '../spec-loader/problems.ts'
@@ -29,8 +29,7 @@ function formatFile(file: string, options: { readonly check?: boolean }): 'same'
       return 'broken'
     }
     const formatted = format(tree)
-    // An upgrade of Muster must not fail the CI of a project.
-    if (formatted === text || (options.check && hasEarlierLayout(tree, text))) return 'same'
+    if (formatted === text) return 'same'
     if (!options.check) replaceFile(file, formatted)
     process.stdout.write(options.check ? `${file} is not formatted\n` : `${file}\n`)
     return 'differs'

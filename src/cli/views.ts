@@ -35,8 +35,7 @@ export function choose(group: string, side: string, options: ViewOptions): Promi
 }
 
 async function groupsOf(node: Ask): Promise<readonly ViewStatus[]> {
-  const { viewGroups, views } = await node<Status>({ do: 'status' })
-  return viewGroups ?? (views ? [views] : [])
+  return (await node<Status>({ do: 'status' })).viewGroups ?? []
 }
 
 async function idOf(node: Ask, side: string): Promise<number> {

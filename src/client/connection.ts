@@ -65,7 +65,7 @@ interface QueueEntry {
 
 /**
  * Connects to a node on this machine. `onEvent` gets each event as parsed JSON, or as a decoded delivery. Rejects if no node listens or
- * if it does not support frames. Nothing is sent until it confirms that it does: an older node would read a message as requests.
+ * if it does not support frames. Nothing is sent until it confirms that it does: another program could take a message for requests.
  */
 export function connect(path: string, onEvent: (event: object) => void): Promise<Connection> {
   return new Promise((resolve, reject) => {
@@ -95,7 +95,7 @@ export function connect(path: string, onEvent: (event: object) => void): Promise
         resolve(connection)
       } else {
         socket.on('error', () => undefined).destroy()
-        reject(new GroupError(`the node does not support the framed protocol; it may be an older version: ${error}`))
+        reject(new GroupError(`the node does not support the framed protocol: ${error}`))
       }
     }
     socket.on('error', reject).on('close', onClose)

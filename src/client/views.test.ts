@@ -187,7 +187,7 @@ describe('a group with views on three nodes', () => {
     await c.client.send(bytes('alone'))
     await b.client.send(bytes('to two'))
     await until(() => heard(a).at(-1) === '2 to two')
-    expect((await statusOf(run, 3)).views).toMatchObject({
+    expect((await statusOf(run, 3)).viewGroups?.[0]).toMatchObject({
       group: 'db',
       phase: 'blocked',
       reason: 'no-quorum',
@@ -210,7 +210,7 @@ describe('a group with views on three nodes', () => {
     expect(c.events.filter(one => one.event === 'message').map(one => one.event === 'message' && one.view)).toEqual([
       together,
     ])
-    expect((await statusOf(run, 3)).views).toMatchObject({ standing: 'evicted', phase: 'stable' })
+    expect((await statusOf(run, 3)).viewGroups?.[0]).toMatchObject({ standing: 'evicted', phase: 'stable' })
     await expect(c.client.send(bytes('still here'))).rejects.toMatchObject({ refusal: 'NotExist' })
     await expect(c.client.join('db', together)).rejects.toMatchObject({ refusal: 'Access' })
     await until(() => inView(a, 1, 2) && viewOf(a).generation === apart.generation + 1)
@@ -382,7 +382,7 @@ describe('a group with views of some nodes', () => {
     await until(() => inView(a, 1, 2) && inView(b, 1, 2))
     const stranger = await person(run, 3)
     await expect(stranger.client.join('db')).rejects.toMatchObject({ refusal: 'NotSupported' })
-    expect((await statusOf(run, 3)).views).toBeUndefined()
+    expect((await statusOf(run, 3)).viewGroups).toBeUndefined()
     // Two of three nodes have quorum, but half of those who take part are not enough.
     await split(run, [1, 3], [2])
     await until(() => [a, b].every(one => lastOf(one)?.event === 'blocked'))

@@ -17,12 +17,6 @@ export type Doc =
   /** A comment ends its line. Unless it is `alone`, it is appended to the previous output. */
   | { readonly kind: 'comment'; readonly text: string; readonly alone: boolean }
 
-/**
- * The first releases had the layout `earlier`. It breaks a header before its body, begins a body in brackets on the header's line, and
- * gives each name of a long list its own line.
- */
-export type Layout = 'current' | 'earlier'
-
 export const width = 120
 export const line: Doc = { kind: 'line', flat: ' ' }
 export const stop: Doc = { kind: 'stop' }
@@ -53,8 +47,7 @@ export function listOf(docs: readonly Doc[]): Doc {
 }
 
 /** `a, b, c`, with as many on each line as fit. */
-export function filled(docs: readonly Doc[], layout: Layout): Doc {
-  if (layout === 'earlier') return listOf(docs)
+export function filled(docs: readonly Doc[]): Doc {
   const items = docs.map((doc, i): Doc => [doc, i + 1 < docs.length ? ',' : ''])
   return indent(items.map((item, i) => [i === 0 ? item : group([line, item]), stop]))
 }
@@ -85,7 +78,7 @@ type Mode = 'flat' | 'broken'
 type Task = readonly [indent: number, mode: Mode, doc: Doc]
 
 /** The text of a document; `'one line'` breaks nowhere (and so is for documents without comments). */
-export function render(doc: Doc, how: 'lines' | 'one line', layout: Layout = 'current'): string {
+export function render(doc: Doc, how: 'lines' | 'one line'): string {
   const oneLine = how === 'one line'
   const output = new Output()
   const tasks: Task[] = [[0, oneLine ? 'flat' : 'broken', doc]]
@@ -98,7 +91,7 @@ export function render(doc: Doc, how: 'lines' | 'one line', layout: Layout = 'cu
     else if (now.kind === 'stop') continue
     else if (now.kind === 'comment') output.comment(now, at)
     else if (now.kind === 'group') {
-      const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - output.column(at), layout))
+      const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - output.column(at)))
       tasks.push([at, flat ? 'flat' : 'broken', now.of])
     } else if (now.kind === 'line') {
       if (mode === 'flat') output.write(now.flat)
@@ -110,7 +103,7 @@ export function render(doc: Doc, how: 'lines' | 'one line', layout: Layout = 'cu
 }
 
 /** Whether a task, and the text after it up to the next possible line break, fits in the remaining columns. */
-function fits(first: Task, rest: readonly Task[], columns: number, layout: Layout): boolean {
+function fits(first: Task, rest: readonly Task[], columns: number): boolean {
   let left = columns
   let next = rest.length
   const tasks: Task[] = [first]
@@ -125,7 +118,7 @@ function fits(first: Task, rest: readonly Task[], columns: number, layout: Layou
     else if (doc.kind === 'group') tasks.push([at, doc.breaks ? mode : 'flat', doc.of])
     else if (doc.kind === 'newline' || doc.kind === 'comment') return true
     else if (doc.kind === 'stop') {
-      if (mode === 'broken' && layout === 'current') return true
+      if (mode === 'broken') return true
     } else if (mode === 'broken') return true
     else left -= doc.flat.length
   }

@@ -319,9 +319,7 @@ export function hanging(trivia: Trivia, expr: Expr): Doc {
 
 /** The body of a function or an arm goes to the next line as a whole, unless it is a `match`, whose arms have lines of their own. */
 export function bodyDoc(trivia: Trivia, expr: Expr): Doc {
-  return expr.kind === 'match' || trivia.layout === 'earlier'
-    ? hanging(trivia, expr)
-    : [stop, group(indent(line, exprDoc(trivia, expr)))]
+  return expr.kind === 'match' ? hanging(trivia, expr) : [stop, group(indent(line, exprDoc(trivia, expr)))]
 }
 
 const bracketed: ReadonlySet<Expr['kind']> = new Set<Expr['kind']>([

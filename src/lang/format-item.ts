@@ -28,15 +28,7 @@ import type {
 export function useDoc(trivia: Trivia, use: Use): Doc {
   const module = identDoc(trivia, use.module)
   if (use.names.length === 0) return ['use ', module]
-  return [
-    use.exported ? 'export use ' : 'use ',
-    module,
-    ': ',
-    filled(
-      use.names.map(name => identDoc(trivia, name)),
-      trivia.layout,
-    ),
-  ]
+  return [use.exported ? 'export use ' : 'use ', module, ': ', filled(use.names.map(name => identDoc(trivia, name)))]
 }
 
 /** Formats a top-level declaration. The caller prints its doc comment. */
@@ -78,15 +70,7 @@ export function itemDoc(trivia: Trivia, item: Item): Doc {
     }
     case 'stack': {
       const name = identDoc(trivia, item.name)
-      return [
-        'stack ',
-        name,
-        ' = ',
-        filled(
-          item.machines.map(machine => identDoc(trivia, machine)),
-          trivia.layout,
-        ),
-      ]
+      return ['stack ', name, ' = ', filled(item.machines.map(machine => identDoc(trivia, machine)))]
     }
     case 'model': {
       const name = identDoc(trivia, item.name)

@@ -1,10 +1,9 @@
 import type { Span } from '../core/diagnostic.ts'
-import { type Doc, type Layout, newline } from './format-doc.ts'
+import { type Doc, newline } from './format-doc.ts'
 import type { Comment, FileTree } from './tree.ts'
 
 /** A cursor over the trivia of a file (its comments and blank lines), which advances as the tree is printed in source order. */
 export interface Trivia {
-  readonly layout: Layout
   /** Whether doc comments are printed. */
   readonly docs: boolean
   /** Consumes the comments before this offset. */
@@ -19,7 +18,6 @@ export interface Trivia {
 
 /** Omits comments, documentation and blank lines, for printing fragments. */
 export const noTrivia: Trivia = {
-  layout: 'current',
   docs: false,
   before: () => '',
   trailing: () => '',
@@ -27,7 +25,7 @@ export const noTrivia: Trivia = {
   isGap: () => false,
 }
 
-export function triviaOf(tree: FileTree, layout: Layout): Trivia {
+export function triviaOf(tree: FileTree): Trivia {
   const gaps = new Set(tree.gaps)
   let at = 0
   const take = (start: number): Comment | undefined => {
@@ -46,7 +44,6 @@ export function triviaOf(tree: FileTree, layout: Layout): Trivia {
     return one ? commentDoc(one) : ''
   }
   return {
-    layout,
     docs: true,
     before,
     trailing,

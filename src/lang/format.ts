@@ -1,4 +1,4 @@
-import { type Doc, type Layout, render } from './format-doc.ts'
+import { type Doc, render } from './format-doc.ts'
 import { exprDoc } from './format-expr.ts'
 import { itemDoc, useDoc } from './format-item.ts'
 import { isEmpty, stmtDoc } from './format-stmt.ts'
@@ -10,16 +10,7 @@ import type { Expr, FileTree, Item, Stmt } from './tree.ts'
  * the same tree, and formatting is idempotent.
  */
 export function format(tree: FileTree): string {
-  return formatIn('current', tree)
-}
-
-/** Whether an earlier release would have left this text as it is. */
-export function hasEarlierLayout(tree: FileTree, text: string): boolean {
-  return formatIn('earlier', tree) === text
-}
-
-function formatIn(layout: Layout, tree: FileTree): string {
-  const trivia = triviaOf(tree, layout)
+  const trivia = triviaOf(tree)
   const head: Doc = tree.doc.length > 0 ? [docLines(trivia, tree.doc), { kind: 'newline', blank: true, flat: ' ' }] : ''
   const first = tree.items[0]?.span.start ?? tree.span.end
   const uses = stack(trivia, tree.uses, { print: use => useDoc(trivia, use), end: 0 })
@@ -30,7 +21,7 @@ function formatIn(layout: Layout, tree: FileTree): string {
     apart,
   })
   const gap: Doc = tree.uses.length > 0 && !isEmpty(items) ? { kind: 'newline', blank: true, flat: ' ' } : ''
-  const text = render([head, uses, between, gap, items], 'lines', layout)
+  const text = render([head, uses, between, gap, items], 'lines')
   return text === '' ? '' : `${text}\n`
 }
 

@@ -55,8 +55,7 @@ function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length > 0 ? ['', title, ...lines] : []
 }
 
-/** A node of an earlier release reports no attributes. */
-function attributeLine({ name, attributes = {} }: NodeStatus): readonly string[] {
+function attributeLine({ name, attributes }: NodeStatus): readonly string[] {
   const quoted = (text: string): string => (/^[^\s"\p{C}]+$/u.test(text) ? text : JSON.stringify(text))
   const pairs = Object.entries(attributes).map(([key, value]) => `${quoted(key)}=${quoted(value)}`)
   return pairs.length > 0 ? [printable(`  * ${name}: ${pairs.join(' ')}`)] : []

@@ -1,5 +1,4 @@
 import { type PlacementChange, placementChanges } from '../../report/placement-changes.ts'
-import { Refusal } from '../../runtime/control/control.ts'
 import type { ActionCount } from '../../runtime/resources/action-counts.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import type { Ask } from '../shared/live.ts'
@@ -34,13 +33,7 @@ export async function watchActions(
 const placementsOf = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
 const keyOf = (resource: string, task: string, node: string): string => `${resource} ${task} ${node}`
 
-/** A node of an earlier release refuses the request. */
 async function actionCounts(node: Ask): Promise<ReadonlyMap<string, number>> {
-  try {
-    const { actions } = await node<{ readonly actions: readonly ActionCount[] }>({ do: 'resources-actions' })
-    return new Map(actions.map(one => [keyOf(one.resource, one.task, one.node), one.count]))
-  } catch (error) {
-    if (error instanceof Refusal) return new Map()
-    throw error
-  }
+  const { actions } = await node<{ readonly actions: readonly ActionCount[] }>({ do: 'resources-actions' })
+  return new Map(actions.map(one => [keyOf(one.resource, one.task, one.node), one.count]))
 }

@@ -11,7 +11,7 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/heap.ts'
-import { codeOf, type ErrorCode, type Failure } from '../protocol/errors.ts'
+import type { ErrorCode, Failure } from '../protocol/errors.ts'
 import { type Client, type ControlHandlers, maxLineBytes, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
 import { forOneRequest } from './spare-connections.ts'
@@ -83,7 +83,7 @@ export class Refusal extends Error {
 /** The `Refusal` that an answer stands for, if it is an error. */
 export function refusalIn(answer: Json): Refusal | undefined {
   if (typeof answer !== 'object' || answer === null || !('error' in answer)) return undefined
-  return new Refusal(String(answer.error), codeOf(answer as Failure))
+  return new Refusal(String(answer.error), (answer as Failure).code)
 }
 
 export function isRefusal(error: unknown, code: ErrorCode): boolean {

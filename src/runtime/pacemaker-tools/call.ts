@@ -1,7 +1,7 @@
 // Every import adds to the start-up time of a tool, so this module has very few.
 
 import { connectTrusted } from '../../os/trust.ts'
-import { codeOf, type Failure } from '../protocol/errors.ts'
+import type { Failure } from '../protocol/errors.ts'
 import type { ToolName } from '../protocol/tool-requests.ts'
 import { exit } from './exit.ts'
 import type { Output } from './tool.ts'
@@ -115,7 +115,7 @@ function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'
       if (!more.endsWith('\n')) return
       const answer = JSON.parse(text) as Output | Failure
       if (!('error' in answer)) return end(answer)
-      const absent = codeOf(answer) === 'no-resources'
+      const absent = answer.code === 'no-resources'
       end({ ...failure(tool, exit.notConnected, `not connected: ${answer.error}`), absent })
     })
     socket.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {

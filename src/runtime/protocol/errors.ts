@@ -27,17 +27,3 @@ export function withCode(answer: Json): Json {
   if (typeof answer !== 'object' || answer === null || !('error' in answer) || 'code' in answer) return answer
   return { ...answer, code: 'offset' in answer ? 'invalid' : 'failed' }
 }
-
-/** Daemons up to 0.5.0 send no codes. These are their texts, which therefore never change. */
-const releasedTexts: readonly (readonly [RegExp, ErrorCode])[] = [
-  [/^"do" must be one of |^[\w-]+ takes no "/, 'unsupported'],
-  [/^the node is starting$/, 'starting'],
-  [/^this node runs no resources/, 'no-resources'],
-  [/^stale version/, 'stale'],
-  [/may still take effect/, 'unconfirmed'],
-]
-
-/** The code of an error that a daemon of any release has sent. */
-export function codeOf({ error, code }: Failure): ErrorCode {
-  return code ?? releasedTexts.find(([text]) => text.test(error))?.[1] ?? 'failed'
-}

@@ -6,17 +6,17 @@ import type { System } from '../daemon/system.ts'
 import type { Cib, Survey } from './cib.ts'
 import { witnessRequest } from './observed.ts'
 
-/** The answer to `resources-site`. Nodes of earlier releases leave out the optional fields. */
+/** The answer to `resources-site`. */
 type SiteAnswer = Omit<Survey, 'partition'> & {
   /** The granted tickets that have no lease. */
-  readonly byHand?: readonly string[]
+  readonly byHand: readonly string[]
   readonly partition: {
     readonly members: readonly number[]
     readonly configured: readonly number[]
     readonly quorate: boolean
     readonly fencing: boolean
-    readonly needsQuorum?: boolean
-    readonly maintenance?: boolean
+    readonly needsQuorum: boolean
+    readonly maintenance: boolean
   }
 }
 
@@ -33,7 +33,7 @@ export function nodeCib(
   /** Rejects if the node may have missed a grant. */
   async function isGrantedByHand(ticket: string): Promise<boolean> {
     const { byHand, grants, synchronized, partition } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
-    if (!byHand || Object.hasOwn(grants, ticket)) return byHand?.includes(ticket) === true
+    if (Object.hasOwn(grants, ticket)) return byHand.includes(ticket)
     if (!synchronized || !partition.quorate) throw new Error('the node has no quorum, or is joining a ring')
     return false
   }
@@ -42,7 +42,7 @@ export function nodeCib(
     configuration: async () => ((await ask(control, { do: 'cib' }, timeoutMs)) as { readonly xml: string }).xml,
     survey: async () => {
       const { partition, byHand: _, ...rest } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
-      const { members, configured, quorate, fencing, needsQuorum = true, maintenance = false } = partition
+      const { members, configured, quorate, fencing, needsQuorum, maintenance } = partition
       const nodes = { members: setOf(members), configured: setOf(configured) }
       return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum, maintenance }) }
     },

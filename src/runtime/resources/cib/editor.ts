@@ -27,8 +27,8 @@ import { reloadsBetween } from './reloads.ts'
 import { shownEpochs } from './shown-epochs.ts'
 import { repeatedValueWarnings } from './unique-values.ts'
 
-/** `stale` repeats that code for released clients. `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
-export type Refused = Failure & { readonly stale?: true; readonly incomplete?: true }
+/** `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
+export type Refused = Failure & { readonly incomplete?: true }
 export type EditResult =
   | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
   | Refused
@@ -251,7 +251,6 @@ function stale(request: EditRequest, epoch: number): Refused {
   return {
     error: `stale version: the change is for epoch ${request.epoch}, and the CIB has epoch ${epoch}`,
     code: 'stale',
-    stale: true,
   }
 }
 
