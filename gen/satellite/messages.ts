@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/satellite/messages.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, drop, emptyMap, emptySet, has, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
+import { alter, drop, emptyMap, emptySet, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same } from '../../src/core/value.ts'
@@ -70,7 +70,8 @@ export type SatelliteTable = Rec & {
  *
  * - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
  * - `lastEventAt`: the sequence number of the latest event that it logged or missed.
- * - `openSessions`: the satellites with which it has an open session.
+ * - `openSessions`: the satellites with which it has an open session, and its own id. Without that id in every report, a parent of 0.7.0
+ * does not let drained parents adopt, and so decides differently.
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
  * - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
  */
@@ -85,28 +86,6 @@ export type SyncReport = Rec & {
   /** ringOffset */ readonly lead: number
 }
 
-/** The report of a parent that uses the earlier protocol. */
-export type LegacyReport = Rec & {
-  readonly quorate: boolean
-  readonly at: SequenceNumber
-  readonly heard: SequenceNumber
-  readonly keeps: SortedSet<NodeId>
-  readonly known: SortedMap<NodeId, LegacyEntry>
-}
-
-/**
- * A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
- * describe.
- */
-export type LegacyEntry = Rec & {
-  readonly whose: Ownership
-  readonly tried: SortedSet<NodeId>
-  readonly life: number
-  readonly told: number
-  readonly own: SortedSet<GroupPid>
-  readonly gone: boolean
-}
-
 /**
  * The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
  */
@@ -114,12 +93,11 @@ export type Handshake = Rec & {
   /** incarnation */ readonly life: number
   /** processes */ readonly own: SortedSet<GroupPid>
   readonly resumes: boolean
-  /** outbox */ readonly debt: OutboxState | null
+  /** outbox */ readonly debt: OutboxState
 }
 
 /** The messages between parents. */
 export type ParentMessage =
-  | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: LegacyReport }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
   | Rec & { readonly kind: 'Unbind'; readonly satellite: NodeId; /** epoch */ readonly bond: SequenceNumber }
   | Rec & {
@@ -251,35 +229,6 @@ export const SyncReportShape: RecordShape = {
   ],
 }
 
-export const LegacyEntryShape: RecordShape = {
-  kind: 'record',
-  name: 'Reported',
-  source: 'LegacyEntry',
-  tag: false,
-  fields: [
-    { name: 'whose', shape: OwnershipShape },
-    { name: 'tried', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'life', shape: { kind: 'int' } },
-    { name: 'told', shape: { kind: 'int' } },
-    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
-    { name: 'gone', shape: { kind: 'bool' } },
-  ],
-}
-
-export const LegacyReportShape: RecordShape = {
-  kind: 'record',
-  name: 'Report',
-  source: 'LegacyReport',
-  tag: false,
-  fields: [
-    { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'at', shape: SequenceNumberShape },
-    { name: 'heard', shape: SequenceNumberShape },
-    { name: 'keeps', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: LegacyEntryShape } },
-  ],
-}
-
 export const HandshakeShape: RecordShape = {
   kind: 'record',
   name: 'Arrival',
@@ -289,7 +238,7 @@ export const HandshakeShape: RecordShape = {
     { name: 'life', source: 'incarnation', shape: { kind: 'int' } },
     { name: 'own', source: 'processes', shape: { kind: 'set', of: GroupPidShape } },
     { name: 'resumes', shape: { kind: 'bool' } },
-    { name: 'debt', source: 'outbox', shape: { kind: 'option', of: OutboxStateShape } },
+    { name: 'debt', source: 'outbox', shape: OutboxStateShape },
   ],
 }
 
@@ -298,11 +247,6 @@ export const ParentMessageShape: EnumShape = {
   name: 'Word',
   source: 'ParentMessage',
   cases: [
-    {
-      name: 'Standing',
-      source: 'LegacySync',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: LegacyReportShape }],
-    },
     { name: 'Claim', fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }] },
     {
       name: 'Unbind',
@@ -429,12 +373,6 @@ const SatelliteTable$ = maker<SatelliteTable>('known', 'prefers', 'drained')
 const NoParent$ = maker<Ownership>('kind')
 const SatelliteEntry$ = maker<SatelliteEntry>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 
-/**
- * The value of `SatelliteEntry.deliveredUpTo` for a satellite that sends no `OutboxReport` and whose count the parents have lost. Its
- * next message is accepted with any number.
- */
-export const uncounted: number = -1
-
 /** The limit on satellites in one `TablePart` or `AddSatellites`, which must fit into a message of the ring. */
 export const satellitesPerMessage: number = 250
 
@@ -452,17 +390,9 @@ export const emptyTable: SatelliteTable = SatelliteTable$({
   drained: emptySet<NodeId>(),
 })
 
-/**
- * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
- * releases ignore that id, whereas they could not decode a report with an additional field.
- */
-export function supportsLastResort(parent: NodeId, summary: SyncReport): boolean {
-  return has(summary.keeps, parent)
-}
-
 /** A report's `at` without the ring offset, which one side of a partition may have raised on its own. */
 export function withoutOffset(summary: SyncReport): SequenceNumber {
-  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '68:55') }) })
+  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '61:55') }) })
 }
 
 /** The entry of a satellite that has never been adopted. */
@@ -498,9 +428,9 @@ export function parentOf(owner: Ownership): NodeId | null {
  * the tied parents have diverged.
  */
 export function mostRecentParent(reports: SortedMap<NodeId, SyncReport>): NodeId {
-  let best: NodeId = min(keysOf(reports), '158:14')
+  let best: NodeId = min(keysOf(reports), '130:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '160:16')
+    const ours = valueAt(reports, best, '132:16')
     if (precedes(withoutOffset(ours), withoutOffset(theirs)) ||
       same(ours.at, theirs.at) && precedes(ours.heard, theirs.heard)) {
       best = n
@@ -513,8 +443,8 @@ export function mostRecentParent(reports: SortedMap<NodeId, SyncReport>): NodeId
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '177:20'), '177:14').items.map(
-      i => toSet(take(drop(all, int(i * satellitesPerMessage, '176:26')), satellitesPerMessage))
+    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '149:20'), '149:14').items.map(
+      i => toSet(take(drop(all, int(i * satellitesPerMessage, '148:26')), satellitesPerMessage))
     ),
   )
 }
