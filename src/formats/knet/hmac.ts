@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 
 /**
- * HMAC (RFC 2104) as two one-shot hashes. The result is a latin1 string. For a datagram `createHmac` takes twice as long, mostly to
- * allocate and collect its objects.
+ * HMAC (RFC 2104) as two one-shot hashes. The result is a latin1 string. `createHmac` takes twice as long for a token, and half
+ * as long again for a full datagram, mostly to allocate and collect its objects.
  */
 export function hmac(
   name: 'md5' | 'sha1' | 'sha256' | 'sha384' | 'sha512',
