@@ -53,7 +53,8 @@ function upgrade(commit: string): Scenario {
       check()
       c.expect('nginx is the same process', pid === (await nginxPid(c.last)))
 
-      assertRechecked(await recheckFiles(traceFiles(c.hosts, `${old.stack.name}.jsonl`)))
+      // That commit is no release, so `spec/earlier` lacks the specs of its traces.
+      if (commit !== 'da85fb7') assertRechecked(await recheckFiles(traceFiles(c.hosts, `${commit}.jsonl`)))
 
       await c.powerOff(c.last)
       await c.served(...c.others)

@@ -3,8 +3,17 @@
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { groupedBy } from '../../../src/core/lists.ts'
+import type { TProgram } from '../../../src/lang/typed.ts'
 import { runScenario } from '../../../src/simulate/scenario.ts'
-import { linkMachines, loadSources, packageRoot, readSources, shippedFolder } from '../../../src/spec-loader/load.ts'
+import {
+  linkMachines,
+  loadSources,
+  packageRoot,
+  readSources,
+  type Source,
+  shippedFolder,
+} from '../../../src/spec-loader/load.ts'
 import { command } from '../../lab/command.ts'
 import { previousCommit } from '../installed/releases.ts'
 import type { SuiteResult } from '../suite.ts'
@@ -54,27 +63,37 @@ async function script(folder: string, text: string): Promise<string> {
   return output
 }
 
+/** Compiles these modules on today's library. Each one with an error is a failure, and is left out so that the others can run. */
+async function compiled(own: readonly Source[]): Promise<{ program: TProgram; failures: SuiteResult['failures'] }> {
+  const library = readSources(shippedFolder()).filter(one => !/\/(?:models|scenarios|mutants)\//.test(one.file))
+  const { program, diagnostics } = await loadSources([...library, ...own])
+  const errors = groupedBy(
+    diagnostics.filter(one => one.severity === 'error'),
+    one => one.file,
+  )
+  if (program && errors.size === 0) return { program, failures: [] }
+  const broken = own.filter(one => errors.has(one.file))
+  if (broken.length === 0) throw new Error(`the library does not compile: ${[...errors.keys()].join(', ')}`)
+  const rest = await compiled(own.filter(one => !broken.includes(one)))
+  const failures = broken.map(({ module, file }) => ({
+    name: `module ${module}`,
+    lines: (errors.get(file) ?? []).map(({ span, message }) => `line ${span.line}: ${message}`),
+  }))
+  return { program: rest.program, failures: [...failures, ...rest.failures] }
+}
+
 /** The old models and scenarios are a user's files on today's library. */
 async function scenarios(folder: string): Promise<Played> {
   await script(folder, `old 'spec/*/models/*' 'spec/*/scenarios/*'`)
-  const own = readSources(path.join(folder, 'spec'))
-  const library = readSources(shippedFolder()).filter(one => !/\/(?:models|scenarios|mutants)\//.test(one.file))
-  const { program, diagnostics } = await loadSources([...library, ...own])
-  const errors = diagnostics.filter(one => one.severity === 'error')
-  if (!program || errors.length > 0) {
-    const lines = errors.map(({ file, span, message }) => `${file}:${span.line}: ${message}`)
-    return { count: 1, failures: [{ name: 'the scenarios compile', lines }] }
-  }
+  const { program, failures } = await compiled(readSources(path.join(folder, 'spec')))
   const link = { program, machineOf: await linkMachines(program), warnsOfInvariants: true }
-  const results = [...program.modules.values()].flatMap(one => one.scenarios).map(one => runScenario(one, link))
-  return {
-    count: results.length,
-    failures: results.flatMap(one =>
-      one.ok
-        ? []
-        : { name: `scenario "${one.title}"`, lines: [`${one.failure.file}:${one.failure.line}: ${one.failure.why}`] },
-    ),
-  }
+  const results = [...program.modules].flatMap(([module, { scenarios: all }]) =>
+    all.map(one => ({ name: `scenario "${one.title}" in ${module}`, result: runScenario(one, link) })),
+  )
+  const failed = results.flatMap(({ name, result }) =>
+    result.ok ? [] : { name, lines: [`line ${result.failure.line}: ${result.failure.why}`] },
+  )
+  return { count: results.length + failures.length, failures: [...failures, ...failed] }
 }
 
 /** If `node_modules` is a symbolic link, the tests of commands fail to load commander. */
@@ -109,12 +128,13 @@ async function commands(folder: string): Promise<Played> {
   return { count: report.numTotalTests, failures }
 }
 
-/** The checker is a part of the product, so it stays today's. */
+/** The checker is a part of the product, so it stays today's. So do the lab's drivers, which type the product's commands. */
 async function live(folder: string): Promise<Played> {
   await script(
     folder,
     `${todaysTree}
-    mv conformance today; old 'conformance/*'; cp -r today/checker conformance; rm -r today
+    mv conformance today; old 'conformance/*'; cp -r today/checker conformance
+    cp today/lab/hosts/{muster,installed}.ts conformance/lab/hosts; rm -r today
     npm run build >/dev/null
     node dist/conformance/main.js --daemons --json >report.json || true`,
   )
