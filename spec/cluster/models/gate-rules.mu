@@ -262,7 +262,7 @@ fn isRemembered(view: GateView, task: text, holder: Node): bool =
   differ(
     refusalOf(view, 3, jobFor(task), 3),
     MayBeActiveOn({ holder }),
-    refusalOf(view with { roles: {} }, 3, jobFor(task), 3)
+    refusalOf(view with { roles: view.roles - { holder } }, 3, jobFor(task), 3)
   )
 
 /// Only the gate knows of this instance on node 2.

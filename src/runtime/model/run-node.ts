@@ -10,7 +10,6 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { random } from '../../core/random.ts'
 import { awaits, type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
-import { libraryModules } from '../../lang/library.ts'
 import { projectRoot } from '../../spec-loader/project.ts'
 import { createHost, type Host } from '../host/host.ts'
 import { type Ports, witnessed } from '../host/ports.ts'
@@ -277,7 +276,7 @@ function savesEnded({ stack }: Node, { effects }: NodeStep): Named[] {
   return effects.flatMap(({ machine, effect }) =>
     effect.kind === 'emit' &&
     effect.signal.kind === 'AwaitSave' &&
-    stack.machines[machine]?.module.startsWith(libraryModules)
+    stack.machines[machine]?.module.startsWith('muster/')
       ? [rec({ ...effect.signal, kind: 'SaveEnded', stored: true })]
       : [],
   )
