@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
+import { lossyTextIn } from '../formats/input/text.ts'
 import { checkParsed, elaborated } from '../lang/check-parsed.ts'
 import type { SourceTree } from '../lang/elaborate/context.ts'
 import { isLibrary, libraryFiles } from '../lang/library.ts'
@@ -68,7 +69,7 @@ function sourcesIn(folder: string, recursive: boolean, buffers: Buffers): Source
 /** A file may be gone by the time it is read. */
 function savedText(file: string): string | undefined {
   try {
-    return readFileSync(file, 'utf8')
+    return lossyTextIn(readFileSync(file))
   } catch {
     return undefined
   }

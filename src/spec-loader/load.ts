@@ -1,10 +1,11 @@
 // Reads, parses and checks specs, and links their machines to generated or interpreted reducers. `project` locates the specs,
 // `stacks` assembles the daemons' stacks, `externs` implements extern functions, and `earlier` loads the specs of past releases.
 
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
+import { readNamedText } from '../formats/input/files.ts'
 import { type Checked, checkParsed, parsedFiles, type SpecFile } from '../lang/check-parsed.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
 import { candidateModules, libraryFiles, libraryModules } from '../lang/library.ts'
@@ -54,7 +55,7 @@ const sourcesRead = new Map<string, Source>()
 /** Returns the same object while the text is unchanged, because parse results are cached by its identity. */
 function sourceOf(absolute: string, module: string, file: string): Source {
   const id = `${absolute}\n${file}`
-  const [text, before] = [readFileSync(absolute, 'utf8'), sourcesRead.get(id)]
+  const [text, before] = [readNamedText(absolute), sourcesRead.get(id)]
   if (before?.text === text) return before
   const one = { module, file, text }
   sourcesRead.set(id, one)

@@ -43,7 +43,8 @@ export async function execute(parser: Command, argv: readonly string[]): Promise
   } catch (error) {
     const failed = error as { code?: string; exitCode?: number; message?: string }
     if (failed.code?.startsWith('commander.')) process.exitCode = failed.exitCode === 0 ? 0 : misuse
-    else if (failed.code === 'MUSTER_NO_SPECS') process.exitCode = refuse(String(failed.message))
+    else if (failed.code === 'MUSTER_NO_SPECS' || failed.code === 'MUSTER_UNREADABLE')
+      process.exitCode = refuse(String(failed.message))
     else {
       process.stderr.write(`muster: ${(error as Error).stack ?? String(error)}\n`)
       process.exitCode = 70

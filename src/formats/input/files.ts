@@ -35,8 +35,9 @@ export function readNamedText(file: string): string {
   try {
     return readText(file)
   } catch (error) {
-    const { path: named, code = 'EINVAL', message } = error as NodeJS.ErrnoException
-    throw named === undefined ? Object.assign(new Error(`${file} cannot be read: ${message}`), { code }) : error
+    const { path: named, message } = error as NodeJS.ErrnoException
+    if (named !== undefined) throw error
+    throw Object.assign(new Error(`${file} cannot be read: ${message}`), { code: 'MUSTER_UNREADABLE' })
   }
 }
 

@@ -13,7 +13,7 @@ export function lossyTextIn(bytes: Uint8Array, declared?: string): string {
 }
 
 /** Decodes a whole text. `declared` names the encoding that the text itself declares. Throws with the line and column of a bad byte. */
-export function textIn(bytes: Uint8Array, declared?: string): string {
+export function textIn(bytes: Uint8Array, declared?: string, otherRemedy = ''): string {
   const text = lossyTextIn(bytes, declared)
   const nul = text.indexOf('\0')
   if (nul >= 0)
@@ -24,7 +24,7 @@ export function textIn(bytes: Uint8Array, declared?: string): string {
   // Valid UTF-8 may have that character of its own.
   if (replaced < 0 || isUtf8(bytes)) return text
   const encoding = utf16Of(bytes) ? 'UTF-16' : 'UTF-8'
-  throw new Error(`${positionOf(text, replaced)} is not valid ${encoding}. Save the file as UTF-8`)
+  throw new Error(`${positionOf(text, replaced)} is not valid ${encoding}. Save the file as UTF-8${otherRemedy}`)
 }
 
 function positionOf(text: string, at: number): string {
