@@ -23,7 +23,7 @@ export const setups: readonly Scenario[] = [
       await first.shell(`sed -i '1i # Maintained by the shop team.' ${conf}`)
       let unchanged = undisturbed(c)
 
-      await setUp(c, first, `--add ${nodeOf(third)}`)
+      await setUp(c, first, `add ${nodeOf(third)}`)
       await c.idle()
       await everywhere(c, c.hosts, /Expected votes: +3[\s\S]*Quorum: +2 *\nFlags: +Quorate *$/m)
       await prints(c, third, `head -1 ${conf}`, /shop team/)
@@ -31,7 +31,7 @@ export const setups: readonly Scenario[] = [
 
       const leaving = c.isActive('db', first) ? first : second
       const rest = c.hosts.filter(host => host !== leaving)
-      await setUp(c, third, `--remove ${leaving.name}`)
+      await setUp(c, third, `remove ${leaving.name}`)
       await c.active('db', ...rest)
       await c.idle(rest)
       unchanged = undisturbed(c)
@@ -55,10 +55,10 @@ export const setups: readonly Scenario[] = [
       await setUp(c, c.first, nodeOf(c.first))
       await c.active('db', c.first)
       const unchanged = undisturbed(c)
-      await setUp(c, c.first, `--add ${nodeOf(c.last)}`)
+      await setUp(c, c.first, `add ${nodeOf(c.last)}`)
       await c.idle()
       await everywhere(c, c.hosts, /Expected votes: +2[\s\S]*Flags: +2Node Quorate/)
-      await setUp(c, c.first, `--remove ${c.last.name}`)
+      await setUp(c, c.first, `remove ${c.last.name}`)
       await c.idle([c.first])
       await everywhere(c, [c.first], /Expected votes: +1[\s\S]*Flags: +Quorate/)
       unchanged()
