@@ -35,7 +35,9 @@ export async function earlierModel(checkpoint: Checkpoint, today: Explorable): P
 function withFormerDefaults(explorable: Explorable): Explorable {
   const former = (group: TGroup): TGroup => {
     const configs = group.stack.machines.map(({ name, config }) => {
-      const defaults = config.flatMap(one => (one.formerDefault ? [{ name: one.name, value: one.formerDefault }] : []))
+      const defaults = config.flatMap(({ name, deployed }) =>
+        deployed?.formerDefault ? [{ name, value: deployed.formerDefault }] : [],
+      )
       return [name, [...defaults, ...(group.configs.get(name) ?? [])]] as const
     })
     return { ...group, configs: new Map(configs) }

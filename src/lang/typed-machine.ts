@@ -300,10 +300,8 @@ export interface TField {
   readonly span: Span
   /** A setting without a default is required. */
   readonly initial?: TExpr
-  /** `initial` is the value that real nodes have. */
-  readonly deployed?: true
-  /** A default in front of `deployed`. Only the checkpoints of releases up to 0.7.0 were searched with it. */
-  readonly formerDefault?: TExpr
+  /** `initial` is the value that real nodes have. Only checkpoints up to 0.7.0 were searched with a default in front of it. */
+  readonly deployed?: { readonly formerDefault: TExpr | undefined }
 }
 
 export interface TStateField extends TField {

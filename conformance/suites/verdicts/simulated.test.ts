@@ -70,7 +70,7 @@ test('a probe with old parameters that proves nothing is repeated before the sta
   const like = await mutantNamed('TrustsUnseenNodes')
   const changes = [
     {
-      from: 'replansAtDroppedHistory(job, hostHistory(h), ringProtocol)',
+      from: 'replansAtDroppedHistory(job, hostHistory(h))',
       to: 'replansAtDroppedHistory(job, hostHistory(h), 0)',
     },
   ]

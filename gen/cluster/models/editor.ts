@@ -3,7 +3,21 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, append, concat, drop, emptySet, external, first, given, size } from '../../../src/core/ops.ts'
+import {
+  alter,
+  append,
+  concat,
+  drop,
+  emptySet,
+  external,
+  first,
+  given,
+  includes,
+  keepKeys,
+  pairs,
+  size,
+  without,
+} from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -16,7 +30,7 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, mapOf } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { Content, Edit, EditDescription } from '../../cluster/edits.ts'
 import {
@@ -57,11 +71,9 @@ import type { Ring } from '../../totem/types.ts'
  */
 
 const file = 'spec/cluster/models/editor.mu'
-const { int, itemAt, replaceAt, valueAt } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
-/**
- * `Whole` is like `muster cib replace`, and `changed` lists the resources whose parameters differ. `InStandby` edits the present CIB.
- */
+/** `Whole` is a new CIB, in which nodes stay in standby. `changed` lists the resources whose parameters differ. */
 export type CibChange =
   | Rec & { readonly kind: 'Whole'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'InStandby'; readonly node: NodeId }
@@ -116,29 +128,37 @@ export function tokenOf(count: number): string {
   return external('cluster/models/editor.tokenOf', count)
 }
 
-export function inStandby(cluster: Cluster, node: NodeId): Cluster {
-  let cluster2: Cluster = cluster
-  const h = valueAt(cluster2.hosts, node, '27:11')
-  cluster2 = alter(cluster2, {
-    cib: alter(cluster2.cib, {
-      nodes: replaceAt(
-        cluster2.cib.nodes,
-        h,
-        alter(itemAt(cluster2.cib.nodes, h, '28:3'), {
-          permanent: concat(
-            List.of<NameValueSet>(
-              NameValueSet$({
-                rule: Known$({ kind: 'Known', holds: true }),
-                values: mapOf<string, Value>([['standby', booleanValue(true)]]),
-              }),
-            ),
-            itemAt(cluster2.cib.nodes, h, '29:84').permanent,
-          ),
-        }),
-        '28:3',
-      ),
-    }),
+export function standby(): NameValueSet {
+  return NameValueSet$({
+    rule: Known$({ kind: 'Known', holds: true }),
+    values: mapOf<string, Value>([['standby', booleanValue(true)]]),
   })
+}
+
+export function nodesInStandby(cluster: Cluster): SortedSet<NodeId> {
+  return setOf<NodeId>(
+    pairs(cluster.hosts).filter(([n, h]) => includes(itemAt(cluster.cib.nodes, h, '28:52').permanent, standby())).map(
+      ([n, h]) => n
+    ),
+  )
+}
+
+export function withStandby(cluster: Cluster, nodes: SortedSet<NodeId>): Cluster {
+  let cluster2: Cluster = cluster
+  for (const h of keepKeys(cluster2.hosts, without(nodes, nodesInStandby(cluster2))).values) {
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, {
+        nodes: replaceAt(
+          cluster2.cib.nodes,
+          h,
+          alter(itemAt(cluster2.cib.nodes, h, '33:9'), {
+            permanent: concat(List.of<NameValueSet>(standby()), itemAt(cluster2.cib.nodes, h, '33:57').permanent),
+          }),
+          '33:9',
+        ),
+      }),
+    })
+  }
   return cluster2
 }
 
@@ -230,7 +250,7 @@ function onRequestAnswered(x: EditorWork, { id, done: done2 }: RequestAnswered):
   const { state } = x
   if (!x.asked(10, id === editId)) return x.refuse(10) // it answers another request
   if (x.asked(11, !state.wasStale)) {
-    x.emit(RequestAnswered$({ kind: 'Answer', id: itemAt(state.changes, 0, '82:32').id, done: done2 }))
+    x.emit(RequestAnswered$({ kind: 'Answer', id: itemAt(state.changes, 0, '86:32').id, done: done2 }))
     state.changes = x.wrote(12, drop(state.changes, 1))
   }
   state.wasStale = x.wrote(13, false)
@@ -240,7 +260,7 @@ function onRequestAnswered(x: EditorWork, { id, done: done2 }: RequestAnswered):
 function follow(x: EditorWork, stored: Stored): void {
   const { state } = x
   state.edited = x.wrote(0, stored.current.cluster)
-  state.editedRevision = x.wrote(1, itemAt(stored.current.lineage, 0, '54:23'))
+  state.editedRevision = x.wrote(1, itemAt(stored.current.lineage, 0, '58:23'))
 }
 
 function sendEdit(x: EditorWork): void {
@@ -251,8 +271,14 @@ function sendEdit(x: EditorWork): void {
     if (!x.asked(3, state.edited !== null)) return // no change is left
     const before2 = state.edited
     if (before2 !== null) {
-      const after = given(wanted.change, it => it.kind === 'Whole' ? it.cluster : inStandby(before2, it.node))
-      state.edits = x.wrote(4, int(state.edits + 1, '67:14'))
+      const after = given(
+        wanted.change,
+        it =>
+          it.kind === 'Whole'
+            ? withStandby(it.cluster, nodesInStandby(before2))
+            : withStandby(before2, setOf<NodeId>([it.node])),
+      )
+      state.edits = x.wrote(4, int(state.edits + 1, '71:14'))
       const edit = Edit$({
         token: tokenOf(state.edits),
         base: state.editedRevision,
@@ -274,20 +300,20 @@ const settingsOfEditor: Settings<EditorConfig> = {
 }
 
 const sitesOfEditor: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'edited := Some(stored.current.cluster)', field: 'edited' },
-  /* 1 */ { kind: 'assign', file, line: 54, column: 5, text: 'editedRevision := stored.current.lineage[0]', field: 'editedRevision' },
-  /* 2 */ { kind: 'when', file, line: 62, column: 10, text: 'first(changes) is Some(wanted) and edited is Some(before)', reason: 'no change is left' },
-  /* 3 */ { kind: 'when', file, line: 62, column: 45, text: 'edited is Some(before)', reason: 'no change is left' },
-  /* 4 */ { kind: 'assign', file, line: 67, column: 5, text: 'edits := edits + 1', field: 'edits' },
-  /* 5 */ { kind: 'if', file, line: 49, column: 8, text: 'edited == None' },
-  /* 6 */ { kind: 'assign', file, line: 49, column: 25, text: 'edited := Some(cluster)', field: 'edited' },
-  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'changes := append(changes, wanted)', field: 'changes' },
-  /* 8 */ { kind: 'if', file, line: 59, column: 8, text: 'size(changes) == 1' },
-  /* 9 */ { kind: 'assign', file, line: 78, column: 14, text: 'wasStale := true', field: 'wasStale' },
-  /* 10 */ { kind: 'when', file, line: 80, column: 10, text: 'id == editId', reason: 'it answers another request' },
-  /* 11 */ { kind: 'if', file, line: 81, column: 8, text: 'not wasStale' },
-  /* 12 */ { kind: 'assign', file, line: 83, column: 7, text: 'changes := drop(changes, 1)', field: 'changes' },
-  /* 13 */ { kind: 'assign', file, line: 85, column: 5, text: 'wasStale := false', field: 'wasStale' },
+  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'edited := Some(stored.current.cluster)', field: 'edited' },
+  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'editedRevision := stored.current.lineage[0]', field: 'editedRevision' },
+  /* 2 */ { kind: 'when', file, line: 66, column: 10, text: 'first(changes) is Some(wanted) and edited is Some(before)', reason: 'no change is left' },
+  /* 3 */ { kind: 'when', file, line: 66, column: 45, text: 'edited is Some(before)', reason: 'no change is left' },
+  /* 4 */ { kind: 'assign', file, line: 71, column: 5, text: 'edits := edits + 1', field: 'edits' },
+  /* 5 */ { kind: 'if', file, line: 53, column: 8, text: 'edited == None' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 25, text: 'edited := Some(cluster)', field: 'edited' },
+  /* 7 */ { kind: 'assign', file, line: 62, column: 5, text: 'changes := append(changes, wanted)', field: 'changes' },
+  /* 8 */ { kind: 'if', file, line: 63, column: 8, text: 'size(changes) == 1' },
+  /* 9 */ { kind: 'assign', file, line: 82, column: 14, text: 'wasStale := true', field: 'wasStale' },
+  /* 10 */ { kind: 'when', file, line: 84, column: 10, text: 'id == editId', reason: 'it answers another request' },
+  /* 11 */ { kind: 'if', file, line: 85, column: 8, text: 'not wasStale' },
+  /* 12 */ { kind: 'assign', file, line: 87, column: 7, text: 'changes := drop(changes, 1)', field: 'changes' },
+  /* 13 */ { kind: 'assign', file, line: 89, column: 5, text: 'wasStale := false', field: 'wasStale' },
 ]
 
 const rulesOfEditor: Rules<EditorConfig, EditorState> = {

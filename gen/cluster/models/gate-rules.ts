@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, concat, emptyMap, emptySet, get, negate, pairs, size, union } from '../../../src/core/ops.ts'
+import { alter, concat, dropKeys, emptyMap, emptySet, get, negate, pairs, size, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -583,7 +583,7 @@ export function isRemembered(view: GateView, task: string, holder: NodeId): bool
   return differ(
     refusalOf(view, 3, jobFor(task), 3),
     MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([holder]) }),
-    refusalOf(alter(view, { roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>() }), 3, jobFor(task), 3),
+    refusalOf(alter(view, { roles: dropKeys(view.roles, setOf<NodeId>([holder])) }), 3, jobFor(task), 3),
   )
 }
 

@@ -65,7 +65,7 @@ model PromotedDeleted {
   monitors SoundPlans
   always ownResourceOnly: keys(1.tasks) subset { "test" }
   sometimes deleted: get(1.tasks, "test") == Some({ taskStart, taskPromote, taskDemote, taskStop })
-  expect holds, distinct 77
+  expect holds, distinct 167
 }
 
 /// The only resource is a fence device, and the defaults allow migration.
@@ -91,5 +91,5 @@ model DeviceMoves {
   monitors SoundPlans
   begins runs: 1.Instances.active != {} and forall n in members: n.idle
   sometimes moves: not 1.up and 2.Instances.active != {}
-  expect holds, distinct 169
+  expect holds, distinct 172
 }

@@ -103,7 +103,7 @@ model ScoreRestart of AttributeRules {
     operator Kill at members <= 1
   }
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 26_584
+  expect holds, distinct 35_133
 }
 
 /// The ring forms again while the agents start and set their scores. No agent waits for it, and no transition misses a score.
@@ -123,7 +123,7 @@ model ScoreDuringReform of AttributeRules {
           m in keys(n.Controller.attributes)
             or no r in nodeHistoryOf(n.replica.cluster.cib.nodes[h]).histories: runs(r.entries)
   sometimes whileReforming: exists n in members: n.Attributes.phase == Suspended and n.updates != {}
-  expect holds, distinct 229_954
+  expect holds, distinct 273_817
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
@@ -158,7 +158,7 @@ model ScoreFenced {
   always voided:
     forall n in strong:
       1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
-  expect holds, distinct 3_309
+  expect holds, distinct 6_259
 }
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.
@@ -182,7 +182,7 @@ model AttributeDampened of AttributeRules {
     exists n in members: exists _, a in n.table[n.id]: not a.private
     ~> exists n in members: n.Controller.attributes != {}
   sometimes delayed: exists n in members: exists _, a in n.table[n.id]: not a.private and a.written == None
-  expect holds, distinct 5_062
+  expect holds, distinct 12_150
 }
 
 /// The score that a start sets aborts the transition. The instance must still be notified of its start.
@@ -200,7 +200,7 @@ model ScoreNotified {
   monitors SoundPlans
   always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 36
+  expect holds, distinct 39
 }
 
 /// The same at a site without the ticket for the promoted role, where the controller looks for urgent steps after every abort.
@@ -208,5 +208,5 @@ model ScoreNotifiedWithoutTicket of ScoreNotified {
   nodes members { Controller { initial: unscored(promotionTicketed(sized(1), true)) } }
   always toldOfStart: forall n in members: n.idle and n.Trials.active implies n.notified
   sometimes promotes: exists n in members: n.idle and n.Trials.active
-  expect holds, distinct 27
+  expect holds, distinct 30
 }

@@ -43,7 +43,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 14_296
+  expect holds, distinct 19_654
 }
 
 /// A pair undergoes any two of these: a killed daemon, a power loss, a split, a failing operation and a shutdown.
@@ -66,13 +66,13 @@ model PairFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   assume within rings
-  expect holds, distinct 88_218
+  expect holds, distinct 148_978
 }
 
 /// A pair undergoes any three of them.
 model PairThreeFaults of PairFaults {
   world { faults <= 3 }
-  expect holds, distinct 646_424
+  expect holds, distinct 1_085_126
 }
 
 /// A pair undergoes any four, and may lose its token as well.
@@ -99,7 +99,7 @@ model ClusterFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
   assume within rings
-  expect holds, distinct 273_339
+  expect holds, distinct 607_168
 }
 
 /// Three nodes undergo any three.
@@ -121,7 +121,7 @@ model PairReforms of PairFaults {
     faults <= 3
   }
   always eventually recovers: true
-  expect holds, distinct 114_445
+  expect holds, distinct 290_991
 }
 
 /// A daemon that restarts forms a ring of its own before it finds its peer.
@@ -135,7 +135,7 @@ model PairBootsAlone of PairFaults {
   }
   always eventually recovers: true
   within rings: forall o in room: o.highest <= 6
-  expect holds, distinct 899_595
+  expect holds, distinct 1_653_683
 }
 
 /// Each node has one probe or start at a time, and two resources to probe.
@@ -149,7 +149,7 @@ model PairWindow of PairFaults {
   always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
   sometimes defers: exists n in members: n.backlog != {}
   within rings: true
-  expect holds, distinct 6_740
+  expect holds, distinct 11_943
 }
 
 /// All daemons are killed while the resource keeps running, and restart in any order.
@@ -162,7 +162,7 @@ model ClusterRestartsAll of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
   assume within rings
-  expect holds, distinct 80_260
+  expect holds, distinct 196_411
 }
 
 /// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
@@ -179,7 +179,7 @@ model PairMaintenance of ClusterGuarantees {
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
   within oneRequest: size(2.pending) <= 1
   within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
-  expect holds, distinct 16_465
+  expect holds, distinct 43_187
 }
 
 /// A shutdown waits for a stop, however slow, and no node is fenced.
@@ -191,7 +191,7 @@ model ClusterShutdown of ClusterGuarantees {
   always notFenced: FencedIsOff.off == {}
   leadsTo leaves: 1.wishes != [] ~> not 1.up
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 144
+  expect holds, distinct 167
 }
 
 /// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
@@ -222,7 +222,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].nodeState != None
         and b.served
         and not b.released
-  expect holds, distinct 14_735
+  expect holds, distinct 29_978
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -235,7 +235,7 @@ model ClusterOneFencer of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 158
+  expect holds, distinct 250
 }
 
 /// No survivor reaches both devices of the only level.
@@ -246,7 +246,7 @@ model ClusterSplitLevel of ClusterOneFencer {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 446
+  expect holds, distinct 556
 }
 
 /// A device that is no longer wired to its node has been disabled.
@@ -262,7 +262,7 @@ model ClusterDisabledDevice of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   sometimes moves: 2.Trials.active
-  expect holds, distinct 46
+  expect holds, distinct 69
 }
 
 /// The promoted instance loses its daemon or its link, and an operation may fail.
@@ -283,7 +283,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 11_354
+  expect holds, distinct 19_011
 }
 
 /// The daemon of the promoted instance restarts while its node is in maintenance.
@@ -300,7 +300,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
     restarts
     operator Kill at { 2 } <= 1
   }
-  expect holds, distinct 278
+  expect holds, distinct 537
 }
 
 /// The resource is removed from the CIB while its daemon is down.
@@ -317,7 +317,7 @@ model PairOrphan of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 2 } <= 1
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
-  expect holds, distinct 3_209
+  expect holds, distinct 11_115
 }
 
 /// The resource is removed while a restarted daemon waits for its peer, before the first probe.
@@ -332,7 +332,7 @@ model StartupOrphan of PairOrphan {
   world {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds, distinct 251
+  expect holds, distinct 310
 }
 
 /// Every notification fails.
@@ -349,5 +349,5 @@ model PairFailingNotify of ClusterGuarantees {
   begins settled: forall n in members: n.Controller.members == { 1, 2 }
   always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 1_213
+  expect holds, distinct 2_934
 }

@@ -28,7 +28,7 @@ model AbandonedChange of ClusterGuarantees {
   }
   monitors ChangesKept, NoRevival, NoFailedPlan
   sometimes abandoned: 1.withAbandonedChanges == { 1 }
-  expect holds, distinct 235_126
+  expect holds, distinct 255_147
 }
 
 /// Two daemons are killed during a change or after it, and have to learn from their disks which revision was used.
@@ -40,7 +40,7 @@ model AbandonedAtRestart of AbandonedChange {
     operator Mend at room <= 0
     operator Kill at members <= 2
   }
-  expect holds, distinct 15_987
+  expect holds, distinct 15_859
 }
 
 /// A change is acknowledged without node 3. Node 2 then loses its disk, and uses the earlier CIB with node 3 until node 1 is back.
@@ -71,5 +71,5 @@ model CommittedInPair of ClusterGuarantees {
   }
   always committedFirst:
     Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.ownCommitState.committed.epoch > 0
-  expect holds, distinct 58_412
+  expect holds, distinct 64_206
 }

@@ -117,7 +117,7 @@ model GroupDeleted {
         implies n.Services.active == {} and (n.deletions == {} or size(n.Controller.members) < size(members))
   always eventually rests: forall n in members: n.up and n.idle
   sometimes deleted: exists n in members: "files" in n.stopped
-  expect holds, distinct 264
+  expect holds, distinct 328
 }
 
 /// The same on a pair. The change may be made while the daemon of the group's node is down, and its origin may die.
@@ -134,7 +134,7 @@ model GroupDeletedOnPair of GroupDeleted {
   always samePlans:
     (forall n in members: n.up and n.Controller.phase == Acting) and 1.replica.place == 2.replica.place
       implies 1.replica == 2.replica
-  expect holds, distinct 12_483
+  expect holds, distinct 33_179
 }
 
 /// The group's node misses the change, and the other node restarts before it is back. Only the former then has a record.
@@ -146,14 +146,14 @@ model DeletionMissed of GroupDeletedOnPair {
   within inTurn:
     if 1.acknowledged == {} then 1.up and (1.wishes == [] or 1.Controller.members == { 1 } and not 2.up) else true
   within backLast: 1.acknowledged == {} or not 2.up or 1.up and 1.wishes == []
-  expect holds, distinct 71_917
+  expect holds, distinct 138_027
 }
 
 /// The file system gets another name. The probe by that name must not find what the stop by the old name then unmounts.
 model MemberRenamed of GroupDeleted {
   nodes members { Console { base: grouped(1, ["mount", "web"]) } }
   always carriedOut: 1.up and 1.idle implies 1.Services.active == { "files", "web" }
-  expect holds, distinct 393
+  expect holds, distinct 463
 }
 
 signal Rename
@@ -188,7 +188,7 @@ model MemberRenamedTwice {
   begins settled: 1.idle and 1.Services.active == { "files", "web" }
   always carriedOut: 1.idle implies 1.Services.active == { "files", "web" }
   sometimes renamed: "volume" in 1.started
-  expect holds, distinct 157
+  expect holds, distinct 164
 }
 
 /// A member in the middle is deleted, and the others keep running.
@@ -199,7 +199,7 @@ model MemberDeleted of GroupDeleted {
   }
   always carriedOut: 1.stopped subset { "address" }
   sometimes deleted: "address" in 1.stopped
-  expect holds, distinct 334
+  expect holds, distinct 407
 }
 
 /// The web server does not stop. Its file system stays mounted, and does not start under the new name.
@@ -207,13 +207,13 @@ model DeletionBlocked of GroupDeleted {
   nodes members { Services { stuck: { "web" } }, Console { base: grouped(1, ["mount"]) } }
   always carriedOut: no h in 1.own.histories: h.name == "mount"
   sometimes deleted: 1.idle and 1.own.failures != []
-  expect holds, distinct 198
+  expect holds, distinct 253
 }
 
 /// The file system is not unmounted, and so is not mounted under its new name.
 model RenamingBlocked of DeletionBlocked {
   nodes members { Services { stuck: { "files" } } }
-  expect holds, distinct 239
+  expect holds, distinct 297
 }
 
 /// The group depends on a ticket, and does not stop. The site must not report that the ticket is free for another.
@@ -229,5 +229,5 @@ model TicketedGroupDeleted of GroupDeleted {
   within eachOnce: size(1.wishes) == size(toSet(1.wishes)) and first(1.wishes) ?? Grant == Grant
   always carriedOut: not 1.wasReleasedEarly
   sometimes deleted: 1.replica.cluster.cib.resources == [] and 1.vacant != {}
-  expect holds, distinct 9_380
+  expect holds, distinct 11_537
 }

@@ -154,7 +154,7 @@ model DrbdLinkCut {
   monitors ActiveOnce, NoOutdatedPrimary, SoundPlans
   begins runs: 1.Trials.promoted and forall n in members: n.up and n.idle
   sometimes writes: NoOutdatedPrimary.writers != {}
-  expect holds, distinct 1_719
+  expect holds, distinct 3_771
 }
 
 /// A node also loses its power, and boots again.
@@ -166,7 +166,7 @@ model DrbdPowerLoss of DrbdLinkCut {
     operator Unplug(node in { 1, 2 }) at room <= 1
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 32_671
+  expect holds, distinct 78_277
 }
 
 /// The ring is cut too, at any moment, and both nodes race to fence each other.
@@ -182,7 +182,7 @@ model DrbdSplitDuringBan of DrbdLinkCut {
 
 model DrbdSplit of DrbdSplitDuringBan {
   within banInOneRing: 3.highest <= 2 or no n in members: n.up and n.FencePeerHandler.phase == BanningMember
-  expect holds, distinct 1_841
+  expect holds, distinct 3_071
 }
 
 model DrbdImpatient of DrbdSplit {

@@ -14,7 +14,7 @@ extern fn deltaBetween(before: Cluster, after: Cluster): Content
 /// The token of a node's edit with this number.
 extern fn tokenOf(count: int): text
 
-/// `Whole` is like `muster cib replace`, and `changed` lists the resources whose parameters differ. `InStandby` edits the present CIB.
+/// `Whole` is a new CIB, in which nodes stay in standby. `changed` lists the resources whose parameters differ.
 type CibChange = Whole(cluster: Cluster, changed: set<text>) | InStandby(node: Node)
 
 /// Asks for a change, which `RequestAnswered` with the same id ends.
@@ -23,10 +23,14 @@ signal ChangeCib(id: int, change: CibChange)
 /// The id of the editor's own requests.
 const editId: int = -100
 
-fn inStandby(inout cluster: Cluster, node: Node) {
-  let h = cluster.hosts[node]
-  cluster.cib.nodes[h].permanent :=
-    [NameValueSet(rule: Known(true), values: { "standby": booleanValue(true) })] + cluster.cib.nodes[h].permanent
+fn standby(): NameValueSet = NameValueSet(rule: Known(true), values: { "standby": booleanValue(true) })
+fn nodesInStandby(cluster: Cluster): set<Node> =
+  { n for n, h in cluster.hosts where standby() in cluster.cib.nodes[h].permanent }
+fn withStandby(inout cluster: Cluster, nodes: set<Node>) {
+  for _, h in cluster.hosts
+    & (
+      nodes - nodesInStandby(cluster)
+    ) { cluster.cib.nodes[h].permanent := [standby()] + cluster.cib.nodes[h].permanent }
 }
 
 /// Stands in for `src/runtime/resources/cib/editor.ts`. It sends one edit at a time, and makes it again if its base was stale.
@@ -61,8 +65,8 @@ machine Editor {
   routine sendEdit() {
     when first(changes) is Some(wanted) and edited is Some(before) else "no change is left"
     let after = match wanted.change {
-      Whole(cluster, _) => cluster
-      InStandby(node) => inStandby(before, node)
+      Whole(cluster, _) => withStandby(cluster, nodesInStandby(before))
+      InStandby(node) => withStandby(before, { node })
     }
     edits := edits + 1
     let edit = Edit(

@@ -78,7 +78,7 @@ model PlanFails of ClusterGuarantees {
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption
   sometimes fails: 2.planFailed and 1.Trials.active
-  expect holds, distinct 14
+  expect holds, distinct 60
 }
 
 /// The monitor still finds a failure, which is recovered once the change is undone.
@@ -90,7 +90,7 @@ model FailedPlanUndone of PlanFails {
   }
   sometimes monitored: 1.planFailed and 1.own.failures != []
   always eventually recovers: 2.toggles == 1 or 1.idle and 2.idle and size(ActiveOnce.active) == 1
-  expect holds, distinct 2_638
+  expect holds, distinct 3_214
 }
 
 /// One new ring settles that a single member cannot plan.
@@ -104,7 +104,7 @@ model PlanFailsOnOne of PlanFails {
   always ringStays: forall o in room: o.highest <= 5
   sometimes waits: 1.unableToPlan == { 2 } and not 1.planFailed
   always eventually resumes: 2.planFailed or 1.idle and 2.idle
-  expect holds, distinct 8_920
+  expect holds, distinct 24_657
 }
 
 /// One member abandons a plan, and may have to act before it tries another. Nothing is disturbed, and all members plan again.
@@ -124,7 +124,7 @@ model PlanAbandonedOnOne of ClusterGuarantees {
   always admitsPause: 2.abandonedFor != None and 2.delayedPlan == NoDelayedPlan implies 2.planFailed
   sometimes waits: 1.unableToPlan == { 2 }
   always eventually resumes: 1.idle and 2.idle
-  expect holds, distinct 4_066
+  expect holds, distinct 4_485
 }
 
 /// A runtime that repeats a step after an abandoned plan, and finds that this step has ended the pause and wants a plan again.
@@ -173,7 +173,7 @@ model ShutdownWithoutPlan of PlanFails {
   always releasedWhenStopped: 1.released implies not 1.Trials.active
   always notFenced: 2.Controller.fencing == {}
   leadsTo leaves: 1.up and 1.wishes != [] ~> not 1.up
-  expect holds, distinct 626
+  expect holds, distinct 1_634
 }
 
 /// Neither half of the pair has quorum.
@@ -183,7 +183,7 @@ model QuorumLostWithoutPlan of PlanFails {
     operator Part(alone in { 1 }) at room <= 1
   }
   leadsTo stops: not 1.Controller.quorate ~> ActiveOnce.active == {}
-  expect holds, distinct 500
+  expect holds, distinct 1_848
 }
 
 /// A lease expires on a single node.
@@ -200,7 +200,7 @@ model LeaseWithoutPlan of ClusterGuarantees {
   }
   monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption
   sometimes fails: 1.planFailed and ActiveOnce.active != {}
-  expect holds, distinct 131
+  expect holds, distinct 160
 }
 
 /// The daemon may restart, and then has to find the resource.
@@ -211,7 +211,7 @@ model LeaseEndsWithoutPlan of LeaseWithoutPlan {
     operator Kill at { 1 } <= 1
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  expect holds, distinct 1_168
+  expect holds, distinct 1_419
 }
 
 /// The stop fails, so the node is fenced.
@@ -221,7 +221,7 @@ model StopFailsWithoutPlan of LeaseWithoutPlan {
     gone after DaemonExited
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  expect holds, distinct 149
+  expect holds, distinct 178
 }
 
 fn demotingAtLoss(inout given: Cluster) {
@@ -237,13 +237,13 @@ model DemotesWithoutPlan of LeaseWithoutPlan {
   always ordered: 1.Trials.address implies 1.Trials.promoted
   leadsTo demotes: 1.Trials.promoted ~> not 1.Trials.promoted
   sometimes served: 1.planFailed and 1.Trials.address
-  expect holds, distinct 169
+  expect holds, distinct 206
 }
 
 /// The demotion fails, so the instance is stopped.
 model DemotionFailsWithoutPlan of DemotesWithoutPlan {
   nodes members { Trials { broken: { taskDemote } } }
-  expect holds, distinct 229
+  expect holds, distinct 278
 }
 
 /// A site without the ticket stops an unpromoted instance. `loss-policy=fence` does not apply to that.
@@ -261,5 +261,5 @@ model PassiveSiteWithoutPlan of ClusterGuarantees {
   }
   monitors ActiveOnce
   always notFenced: 1.Controller.fencing == {}
-  expect holds, distinct 101
+  expect holds, distinct 121
 }

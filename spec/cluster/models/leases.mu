@@ -20,7 +20,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 1_804
+  expect holds, distinct 2_274
 }
 
 /// The stop after a lost ticket does not wait for an unrelated action.
@@ -35,7 +35,7 @@ model LeaseBesideStuck of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 324
+  expect holds, distinct 350
 }
 
 /// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
@@ -50,7 +50,7 @@ model LeaseDeadman of LeaseBesideStuck {
     operator Command(wish in { Lease, Replace }) at { 1 } <= 2
   }
 
-  expect holds, distinct 268
+  expect holds, distinct 291
 }
 
 /// An instance whose demotion has failed may still be promoted. If its ticket expires before the stop has ended, its node is fenced.
@@ -67,7 +67,7 @@ model LeaseFailedDemotion of ClusterGuarantees {
   }
   always deadman: 1.up and 1.Trials.promoted and 1.replica.cluster.cib.tickets == {} implies 1.Controller.fencing != {}
   sometimes fenced: 1.up and 1.Trials.promoted and 1.Controller.fencing != {}
-  expect holds, distinct 251
+  expect holds, distinct 274
 }
 
 /// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.
@@ -86,7 +86,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
   assume within inTurn
-  expect holds, distinct 16_405
+  expect holds, distinct 33_572
 }
 
 /// A grant is not restored from disk.
@@ -103,7 +103,7 @@ model GrantAfterReboot of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds, distinct 124
+  expect holds, distinct 139
 }
 
 /// A site reports a revoked ticket as vacant only when its resources have stopped, even if a stop fails or a daemon dies.
@@ -125,7 +125,7 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 57_865
+  expect holds, distinct 87_732
 }
 
 /// The only daemon of a site restarts while another node is absent. The stop for the ticket does not wait for the startup timeout.
@@ -146,7 +146,7 @@ model LeaseAtStartup of ClusterGuarantees {
       implies 1.underWay or 1 in keys(1.Controller.fencing)
   always fencesLater: 1.awaitingNodes implies 2 not in keys(1.Controller.fencing)
   sometimes waits: 1.up and 1.awaitingNodes and 1.active
-  expect holds, distinct 218
+  expect holds, distinct 233
 }
 
 /// The only node of a site cannot fence itself, so it stops the resource, even beside an action that never ends.
@@ -156,7 +156,7 @@ model DeadManUnfenceable of LeaseBesideStuck {
     Controller { initial: ticketed(sized(1), "fence") },
     Console { base: withStuck(ticketed(sized(1), "fence")) }
   }
-  expect holds, distinct 490
+  expect holds, distinct 524
 }
 
 /// The stop fails too. It is not repeated, and the fencing is still wanted.
@@ -164,7 +164,7 @@ model DeadManStopFails of DeadManUnfenceable {
   nodes members { Trials { broken: { taskStop } } }
   leadsTo stops: 1.Trials.hasFailed ~> 1.doing == None
   always keepsFencing: 1.active and 1.replica.cluster.cib.tickets == {} implies 1 in 1.Controller.fencing
-  expect holds, distinct 473
+  expect holds, distinct 506
 }
 
 /// Neither node of a pair can be fenced, and either may be lost. The primary of a clone with notifications is demoted all the same.
@@ -181,5 +181,5 @@ model DeadManBesideLostNode of ClusterGuarantees {
     operator Unplug(node in { 1, 2 }) at room <= 1
   }
   leadsTo stops for n in members: n.up and n.Trials.promoted ~> not n.up or not n.Trials.promoted
-  expect holds, distinct 5_991
+  expect holds, distinct 6_287
 }

@@ -387,7 +387,7 @@ model RemovedInMaintenance {
   }
   monitors Machines, SoundPlans
   sometimes removed: 3 not in 1.replica.cluster.hosts and Machines.running == { "a" }
-  expect holds, distinct 72
+  expect holds, distinct 74
 }
 
 /// The nodes start in any order, and node 3 has the folder of another cluster, with a later ring.
@@ -417,7 +417,7 @@ model DamagedFolders of ForeignJoiner {
   world {
     operator LoadExport(export in { Current }) at { 1 } <= 1
   }
-  expect holds, distinct 310
+  expect holds, distinct 311
 }
 
 monitor Supplied {
@@ -434,7 +434,7 @@ model SuppliedWithoutNode of ForeignJoiner {
   }
   monitors Machines, Folders, Supplied, SoundPlans
   sometimes setAside: size(3.discarded) == 1
-  expect holds, distinct 281
+  expect holds, distinct 282
 }
 
 /// All nodes have got a new key during a shutdown, and keep their CIB.

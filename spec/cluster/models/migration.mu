@@ -166,7 +166,7 @@ model Migration {
       and forall a, b in members: a.up and a.Controller.phase == Acting and a.steps == {} and a.replica == b.replica
   always once: forall o in room: size(o.guests) <= 1 and not o.overlooked
   sometimes live: (forall o in room: o.guests == { 2 } and o.starts == 1) and forall n in members: n.steps == {}
-  expect holds, distinct 212
+  expect holds, distinct 1_100
 }
 
 /// The source is cut off at any point, and continues until it is fenced.
@@ -176,7 +176,7 @@ model MigrationSourceLost of Migration {
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 28_290
+  expect holds, distinct 104_608
 }
 
 model MigrationTargetLost of Migration {
@@ -184,7 +184,7 @@ model MigrationTargetLost of Migration {
     gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds, distinct 13_529
+  expect holds, distinct 55_652
 }
 
 /// A half of the migration reports a failure.
@@ -193,7 +193,7 @@ model MigrationFails of Migration {
     operator Fail at room <= 1
   }
   sometimes recovers: forall o in room: o.guests != {} and o.starts == 2
-  expect holds, distinct 6_248
+  expect holds, distinct 8_024
 }
 
 /// The ring breaks when only the source has seen the target's `expect` end. It begins a migration that no other node knows of.
@@ -203,7 +203,7 @@ model MigrationUnseen of Migration {
     operator Overhear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds, distinct 17_765
+  expect holds, distinct 102_292
 }
 
 /// The guest's parameters change at any point of a migration that may fail. Only the old ones find it on the target.
@@ -216,7 +216,7 @@ model MigrationRedefined of Migration {
   }
   always changeApplied:
     (forall n in members: n.up and n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 424_296
+  expect holds, distinct 1_966_155
 }
 
 /// The source is also cut off, so that the target may have to find the guest by a probe.
@@ -228,7 +228,7 @@ model MigrationRedefinedSourceLost of MigrationRedefined {
   }
   always changeApplied:
     (forall n in members: not n.up or n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 365_851
+  expect holds, distinct 2_615_962
 }
 
 /// The parameters change after a migration that only the source knows of, so only a repeated probe can find the guest.
@@ -239,7 +239,7 @@ model MigrationRedefinedUnseen of MigrationRedefinedSourceLost {
     timers early <= 1
   }
   within changedLater: 3.wishes == [] or 3.Controller.members == { 2, 3 }
-  expect holds, distinct 57_957
+  expect holds, distinct 425_413
 }
 
 /// The guest, and an address that is ordered after it. Both start on node 1.
@@ -260,7 +260,7 @@ model MigrationReloads of Migration {
   }
   always changeApplied: (forall n in members: n.idle and n.configured != "") implies forall o in room: o.reloaded
   always addressMigrates: not 2.startedAddress
-  expect holds, distinct 119
+  expect holds, distinct 253
 }
 
 /// A second change aborts the transition at any point, also before the guest is stopped on the source.
@@ -269,7 +269,7 @@ model MigrationReloadsAborted of MigrationReloads {
     operator Command(wish in { Redefine }) at 2 <= 2
   }
   always addressMigrates: true
-  expect holds, distinct 2_515
+  expect holds, distinct 5_401
 }
 
 /// The guest is moved on at any point of its migration. It is never started again.
@@ -280,7 +280,7 @@ model MigrationMovedOn of Migration {
   }
   always staysLive: forall o in room: o.starts == 1
   sometimes live: forall o in room: o.guests == { 3 } and o.starts == 1
-  expect holds, distinct 11_877
+  expect holds, distinct 83_739
 }
 
 /// The guest has another agent, and node 1 is in standby.
@@ -303,7 +303,7 @@ model MigrationNewAgent of Migration {
   }
   always changeApplied: forall o in room: o.guests == { 2 } implies o.starts == 2
   sometimes live: forall o in room: o.guests == { 2 }
-  expect holds, distinct 758
+  expect holds, distinct 11_036
 }
 
 /// The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
@@ -330,7 +330,7 @@ model MigrationOfClone of Migration {
   always undisturbed: forall o in room: o.guests != {}
   sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
   always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
-  expect holds, distinct 4_261
+  expect holds, distinct 13_953
 }
 
 /// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
@@ -347,7 +347,7 @@ model MigrationOfCloneProbed of MigrationOfClone {
     operator Kill at 1 <= 1
   }
   always undisturbed: true
-  expect holds, distinct 49_992
+  expect holds, distinct 183_103
 }
 
 /// The guest is deleted from the CIB and configured again, while its lost node has yet to be fenced. It stays in doubt meanwhile.
@@ -363,5 +363,5 @@ model MigrationDeletedAndRestored of Migration {
   within changedLater:
     2.Controller.members == { 2, 3 } or 3.wishes == [] and 2.replica.cluster.cib.resources == sized(3).cib.resources
   sometimes live: forall o in room: o.guests != {} and o.starts == 2
-  expect holds, distinct 31_920
+  expect holds, distinct 330_575
 }

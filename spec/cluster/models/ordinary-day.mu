@@ -36,7 +36,7 @@ model CleanupOfClone of ClusterGuarantees {
     operator Command(wish in { Cleanup, Standby }) at { 1 } <= 2
   }
   sometimes moves: 2.address
-  expect holds, distinct 1_717
+  expect holds, distinct 3_305
 }
 
 /// Counts the notifications since the last start, stop, promotion or demotion. More than a graph has show that it is being repeated.
@@ -67,7 +67,7 @@ model UnfencingInCycle of ClusterGuarantees {
   }
   monitors ActiveOnce, NoEndlessNotifying, SoundPlans
   sometimes serves: 1.idle and 1.address
-  expect holds, distinct 816_691
+  expect holds, distinct 2_008_474
 }
 
 /// An unmanaged resource is stopped and started by hand, and is then managed again.
@@ -83,7 +83,7 @@ model StartedByHand of ClusterGuarantees {
     operator Recover at members <= 1
   }
   sometimes keepsRunning: 1.idle and 1.active and 1.own.failures != [] and Resume in 1.acknowledged
-  expect holds, distinct 2_786
+  expect holds, distinct 2_692
 }
 
 /// The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.
@@ -113,7 +113,7 @@ model StartedByHandAfterCleanup of StartedByHand {
     operator Recover at members <= 1
   }
   monitors ActiveOnce, NoNeedlessDisruption, NoSecondStart, SoundPlans
-  expect holds, distinct 38_721
+  expect holds, distinct 36_876
 }
 
 /// The parameters change in maintenance mode, and are changed back.
@@ -123,7 +123,7 @@ model ChangedBack of ClusterGuarantees {
     operator Command(wish in { Maintain, RedefineInMaintenance, Restore }) at members <= 3
   }
   sometimes restored: 1.idle and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds, distinct 3_664
+  expect holds, distinct 1_026
 }
 
 /// Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
@@ -155,7 +155,7 @@ model FailureChangedBack of ClusterGuarantees {
   always keepsFailure:
     FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
   sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds, distinct 2_970
+  expect holds, distinct 2_823
 }
 
 /// A stop interrupts the monitor that is about to report a failure.
@@ -172,7 +172,7 @@ model FailsBeforeStop of ClusterGuarantees {
   }
   always countsFailure: 1.idle and 1.foundDead implies 1.own.failures != []
   sometimes fails: 1.foundDead
-  expect holds, distinct 188
+  expect holds, distinct 240
 }
 
 /// `web` is stopped only if it has failed since its start. `NoNeedlessDisruption` accepts the record of any failure that really happened.
@@ -203,7 +203,7 @@ model DemotedAfterRecovery of ClusterGuarantees {
   }
   monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce, SoundPlans
   sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == taskDemote
-  expect holds, distinct 4_534
+  expect holds, distinct 4_621
 }
 
 /// The monitor is cancelled for a demotion, which still waits for the address to stop.
@@ -215,7 +215,7 @@ model FailsBeforeDemotion of FailsBeforeStop {
     Console { base: unpromoted(monitoredByRole(database(1))) }
   }
   world { timers early <= 1 }
-  expect holds, distinct 1_149
+  expect holds, distinct 1_439
 }
 
 /// `clone-max` is lowered to 1, and the remaining instance moves to the node of the promoted one.
@@ -231,7 +231,7 @@ model FewerInstances of ClusterGuarantees {
   }
   always hasPrimary: (forall n in members: n.idle) and not 1.active implies 2.Trials.promoted
   sometimes shrinks: 1.idle and not 1.active
-  expect holds, distinct 73
+  expect holds, distinct 181
 }
 
 /// One node is in standby, and the other reboots. Its instance is promoted although its score counts only after its probe.
@@ -250,7 +250,7 @@ model PromotedAfterProbe of ClusterGuarantees {
   always hasPrimary:
     (forall n in members: n.up and n.idle) and 2.Trials.active implies 1.Trials.promoted or 2.Trials.promoted
   sometimes returns: 2.up and 2.Trials.promoted and 2.Trials.boot == 1
-  expect holds, distinct 6_622
+  expect holds, distinct 15_997
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.
@@ -262,7 +262,7 @@ model FencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   within rings: forall o in room: o.highest <= 7
-  expect holds, distinct 14_450
+  expect holds, distinct 35_373
 }
 
 /// The device answers late. Meanwhile the rebooted node rejoins, and loses its daemon again.
@@ -278,7 +278,7 @@ model PairFencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 2
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 6_637
+  expect holds, distinct 10_520
 }
 
 stack Previewing = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,

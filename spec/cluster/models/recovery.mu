@@ -178,7 +178,7 @@ model RecoverySettles {
     exists f in 1.own.failures: f.count >= threshold
     ~> 1.own.failures == [] or "service" in keys(1.told) and 1.told["service"].planned != Local
   sometimes movesOn: "service" in 2.active
-  expect holds, distinct 13_596
+  expect holds, distinct 21_097
 }
 
 /// Shows the gap without settling stops: `service` is stopped for a restart, the start of `base` fails, and no later action informs the

@@ -53,7 +53,7 @@ model RemoteFencedAcrossRings of RemoteRules {
     forall m in members: 1 in m.calling and m.Controller.phase == Acting implies 1 not in m.Controller.online
   sometimes reported: exists m in members: m.earlierCalls != {}
   always eventually recovers: forall m in members: m.calling == {}
-  expect holds, distinct 331_873
+  expect holds, distinct 627_973
 }
 
 /// An operator fences the satellite, which reconnects during the device call, and is then switched off. Its repeated fencing has no

@@ -16,5 +16,5 @@ model RemotePairSplits of RemoteRules {
   monitors ActiveOnce, OnSatellite, SoundPlans
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.up and m.Controller.members == { m.id } and m.Controller.idle and m.open
-  expect holds, distinct 7_715
+  expect holds, distinct 10_611
 }

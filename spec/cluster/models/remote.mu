@@ -49,7 +49,7 @@ model RemoteOrphaned of RemoteRules {
   }
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.id == 4 and m.open and m.Controller.idle
-  expect holds, distinct 3_294
+  expect holds, distinct 6_135
 }
 
 /// The satellite becomes unreachable, and may return at any time.
@@ -77,7 +77,7 @@ model RemoteUnrelated of RemoteRules {
     4.Controller.inGracePeriod == { 1 }
       and not 4.Controller.aborted
       and exists s in inFlight(4.Controller.steps): taskOf(s) == taskStart
-  expect holds, distinct 44_100
+  expect holds, distinct 50_968
 }
 
 /// The satellite's connection breaks while a change of parameters restarts the resource.
@@ -88,7 +88,7 @@ model RemoteInFlight of RemoteRules {
   }
   leadsTo restarted: 3.Console.acknowledged != {} ~> OnSatellite.starts == 2
   always unfenced: not OnSatellite.shot
-  expect holds, distinct 5_388
+  expect holds, distinct 13_316
 }
 
 /// The satellite shuts down cleanly.
@@ -162,7 +162,7 @@ model RemoteLateMessages of RemoteInFlight {
     operator LoseToken(node in { 3 }) at room <= 1
   }
   always agreed: true
-  expect holds, distinct 17_096
+  expect holds, distinct 22_133
 }
 
 /// Either daemon is killed during that restart, and its messages arrive afterwards.
@@ -177,7 +177,7 @@ model RemoteLateAndKilled of RemoteLateMessages {
   fair weak deliver, timers, restarts
   leadsTo restarted: true ~> true
   always unfenced: true
-  expect holds, distinct 133_271
+  expect holds, distinct 158_813
 }
 
 /// The parent is cut off during that restart, and its commands arrive after another member has adopted the satellite.
@@ -188,5 +188,5 @@ model RemoteFormerParent of RemoteInFlight {
     operator Snap at satellite <= 0
     operator Part(alone in { 3 }) at room <= 1
   }
-  expect holds, distinct 26_338
+  expect holds, distinct 56_940
 }

@@ -19,6 +19,7 @@ use cluster/versions: Versions
 use cluster/watchdog: Watchdog, WatchdogWitness
 use cluster/models/abstract-ring: Carry
 use cluster/models/cibs: sized
+use cluster/models/editor: PromptDisk
 use cluster/models/settling: PromptAgents
 
 const firstRing: Ring = Ring(rep: 1, seq: 4)
@@ -31,12 +32,12 @@ machine Loopback {
   on DateEvent(event) { emit EventDated(event) }
 }
 
-stack LoneController = Loopback, Controller, Executor, PromptAgents
+stack LoneController = Loopback, PromptDisk, Controller, Executor, PromptAgents
 model ScriptedController {
   nodes 1 of LoneController { Controller { initial: sized(1) } }
 }
 
-stack LoneReplicator = Loopback, CibStore, Replicator
+stack LoneReplicator = Loopback, CibStore, PromptDisk, Replicator
 model ScriptedReplicator {
   nodes 1 of LoneReplicator
 }

@@ -165,7 +165,7 @@ model NewAgentProbed {
   always probedFirst:
     (exists n in members: n.PromptAgents.active != {}) implies forall n in members: "Other" in n.probedBy
   sometimes starts: exists n in members: n.PromptAgents.active != {}
-  expect holds, distinct 146
+  expect holds, distinct 527
 }
 
 /// `address` may run only where the attribute `up` is set.
@@ -203,7 +203,7 @@ model RestartKeepsAttribute {
   begins idle: 1.idle and 1.PromptAgents.active == { "web", "address" }
   always undisturbed: "address" not in toSet(1.stops)
   sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.PromptAgents.active
-  expect holds, distinct 20
+  expect holds, distinct 24
 }
 
 /// An operator changes parameters in maintenance mode, restarts the resource by hand, refreshes it, and ends the maintenance.
@@ -227,7 +227,7 @@ model RefreshedAfterRestartByHand {
       and size(1.wishes) <= size(1.acknowledged) + 1
   always undisturbed: 1.wishes != [RedefineInMaintenance, Cleanup, Resume] or 1.stops == []
   sometimes resumes: 1.idle and size(1.acknowledged) == 3
-  expect holds, distinct 83
+  expect holds, distinct 102
 }
 
 /// A promotable clone without monitors, whose first node has the highest promotion score.
@@ -262,7 +262,7 @@ model PromotionBacksOff {
   sometimes fails: 1.promotions == 1
   leadsTo pauses: 1.promotions == 1 ~> 1.idle and 1.promotions < 4
   leadsTo succeeds: 1.promotions == 1 ~> 1.promotions == 4
-  expect holds, distinct 96
+  expect holds, distinct 100
 }
 
 /// The same on two nodes. The graph that recovers one instance promotes the other, so no plan leaves the role vacant.

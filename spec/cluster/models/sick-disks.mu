@@ -94,7 +94,7 @@ model RepeatedEditFails of SickDiskRules {
   always refusedHadNoEffect: 1.verdict == Refused implies forall n in members: n.authors == []
   sometimes refused: 1.verdict == Refused
   sometimes unconfirmed: 1.verdict == Unconfirmed
-  expect holds, distinct 1
+  expect holds, distinct 993
 }
 
 /// A node is cut off with a change that only its disk has, and that disk is then full for a moment.
@@ -106,5 +106,5 @@ model LoneNodeSaves of SickDiskRules {
     operator DiskChanged(full in { true, false }) at { 1 } <= 2
   }
   always committedWithQuorum: 1.ownCommitState.committed.epoch == 0
-  expect holds, distinct 1_374
+  expect holds, distinct 1_276
 }

@@ -40,7 +40,7 @@ model ClusterRules {
 /// One node crashes.
 model ClusterCrash of ClusterRules {
   world { crashes <= 1 }
-  expect holds, distinct 124
+  expect holds, distinct 193
 }
 
 /// One node is cut off, and the others fence it.
@@ -49,7 +49,7 @@ model ClusterPart of ClusterRules {
     gone after DaemonExited
     operator Part(alone in { 1, 2, 3 }) at room <= 1
   }
-  expect holds, distinct 877
+  expect holds, distinct 1_952
 }
 
 /// The partition heals before or while the others fence the node.
@@ -58,7 +58,7 @@ model ClusterMend of ClusterPart {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
-  expect holds, distinct 7_186
+  expect holds, distinct 20_756
 }
 
 /// The node restarts after it was fenced.
@@ -71,13 +71,13 @@ model ClusterReturn of ClusterPart {
   sometimes back:
     exists n in members:
       n.id == 1 and n.Controller.phase == Acting and n.Controller.members == { 1, 2, 3 } and n.Controller.ring.seq > 5
-  expect holds, distinct 1_536
+  expect holds, distinct 3_031
 }
 
 /// The node rejoins before the device has reported that it was fenced.
 model ClusterReturnsFirst of ClusterReturn {
   nodes members { RoomPort { slow: true } }
-  expect holds, distinct 1_820
+  expect holds, distinct 3_445
 }
 
 /// The resource dies, and a monitor detects the failure.
@@ -96,7 +96,7 @@ model ClusterWatched of ClusterPart {
   world {
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 1_235
+  expect holds, distinct 2_940
 }
 
 /// A stop fails and its node is fenced, or a start fails and another node runs the resource.
@@ -106,7 +106,7 @@ model ClusterFailing of ClusterRules {
     operator Part(alone in { 1 }) at room <= 1
     operator Fail at members <= 1
   }
-  expect holds, distinct 1_218
+  expect holds, distinct 2_662
 }
 
 /// An acknowledged grant reaches every later quorate ring, even without fencing.
@@ -138,7 +138,7 @@ model ClusterOrders {
         and b.Controller.ring.seq >= a.Controller.ring.seq
         implies "shop" in keys(b.replica.cluster.cib.tickets)
   sometimes grants: forall n in members: "shop" in keys(n.replica.cluster.cib.tickets)
-  expect holds, distinct 443_053
+  expect holds, distinct 744_458
 }
 
 /// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.
@@ -177,14 +177,14 @@ model ClusterCatchesUp {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 66_203
+  expect holds, distinct 387_862
 }
 
 /// Liveness: the resource eventually runs again.
 model ClusterRegains of ClusterReturn {
   fair weak deliver, timers, restarts
   always eventually serves: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 1_536
+  expect holds, distinct 3_031
 }
 
 /// Without fencing, a node that is cut off still runs the resource when another node starts it.
@@ -193,5 +193,5 @@ model ClusterUnfenced of ClusterPart {
   world {
     gone after DaemonExited
   }
-  expect violated once in 23 steps
+  expect violated once in 29 steps
 }

@@ -138,7 +138,7 @@ model BanExpiresUnderFaults of BanExpires {
     operator Elapse at members <= 2
     operator Kill at { 1 } <= 1
   }
-  expect holds, distinct 613
+  expect holds, distinct 683
 }
 
 /// The node with the lowest id returns with a clock that is far behind. The time of the node that stayed still counts.
@@ -152,7 +152,7 @@ model WrongClockJoins of DatedBan {
   within rings: forall o in room: o.highest <= 5
   always staysBanned: 1 not in placesOf(ActiveOnce.active, web)
   sometimes rejoins: 1.elapsed < 0 and 1.up and 1.idle and 1.Controller.members == { 1, 2 }
-  expect holds, distinct 347
+  expect holds, distinct 633
 }
 
 // ---------------------------------------------------------------- shutdown locks
@@ -180,7 +180,7 @@ model LockHolds of ClusterGuarantees {
   always staysLocked: placesOf(ActiveOnce.active, web) subset { 1 }
   always eventually returns: 1.Trials.active
   sometimes locked: not 1.up and 2.idle and 2.locks != {} and 2.Controller.members == { 2, 3 }
-  expect holds, distinct 1_277
+  expect holds, distinct 3_138
 }
 
 /// The node stays down, and the lock expires.
@@ -201,7 +201,7 @@ model LockExpires of ClusterGuarantees {
   always eventually isRead: forall _, lock in 2.locks: 2.shown <= (lock.since ?? 0) + 5
   always eventually runsUnlessLocked: 2.locks != {} or placesOf(ActiveOnce.active, web) != {}
   sometimes takenOver: 2.Trials.active
-  expect holds, distinct 138
+  expect holds, distinct 144
 }
 
 /// The lock also ends when it is refreshed, if the stop fails, or if the node fails during its shutdown.
@@ -211,7 +211,7 @@ model LockEnds of LockExpires {
     operator Fail at { 1 } <= 1
     operator Kill at { 1 } <= 1
   }
-  expect holds, distinct 16_800
+  expect holds, distinct 18_484
 }
 
 // ---------------------------------------------------------------- failure-timeout
@@ -304,5 +304,5 @@ model ExpiryDuringFencing of ClusterGuarantees {
   monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RepeatedFailures, SoundPlans
   leadsTo fences: 2.Controller.fencing != {} ~> 2.Trials.active
   sometimes takenOver: 2.Trials.active
-  expect holds, distinct 2_446
+  expect holds, distinct 3_096
 }

@@ -80,5 +80,5 @@ model NotOwning {
   always eventually rests: 1.idle
   sometimes owns: "web" in 1.services
   assume within inTurn
-  expect holds, distinct 8_091
+  expect holds, distinct 8_316
 }

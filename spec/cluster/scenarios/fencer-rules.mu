@@ -162,5 +162,5 @@ scenario "a call of on waits for the ring's status, and is passed on to the next
   run ProtocolAgreed at 1
   expect emitted(Announce) == [Announce(SwitchOnsInFlight(nextRing, { powerOn with { fencer: 3 } }))]
   run SwitchOnFinished(2) at 1
-  expect emitted(Announce) == []
+  expect emitted(Announce) == [Announce(SwitchOnEnded(2))]
 }

@@ -65,8 +65,8 @@ scenario "half of a pair does not raise its revision for an edit without a chang
   settle for 5ms
   expect emitted(RequestAnswered) == [RequestAnswered(2, done: true)] and 1.revision == Revision(firstRing, 1)
   run SyncDone(nextRing) at 1
-  expect emitted(Announce)
-    == [Announce(RevisionOffer(nextRing, Revision(firstRing, 1), served: true, protocol: protocolVersion))]
+  expect last(emitted(Announce))
+    == Some(Announce(RevisionOffer(nextRing, Revision(firstRing, 1), served: true, protocol: protocolVersion)))
 }
 
 scenario "equal revisions with different texts are synchronised" on ScriptedReplicator {

@@ -3,17 +3,26 @@
 use totem/saves: AwaitSave
 use totem/types: Ring
 use votequorum/messages: QuorumChanged, Tally
+use cluster/controller: Controller
+use cluster/executor: Executor
 use cluster/leases: LeaseExpired
 use cluster/messages: Announce, ControllerMessage, RequestAnswered, StateAge, noKnowledge
 use cluster/peers: Absence, isClean
+use cluster/replication: CibStore, Replicator
 use cluster/replication/storage: isQuorumOf
 use cluster/scenarios/controller-rules: newcomer
 use cluster/revisions: CommitState, Revision
 use cluster/models/cibs: bare
-use cluster/models/scripted: ScriptedController, ScriptedReplicator, ScriptedServices, firstRing, nextRing
+use cluster/models/scripted: Loopback, ScriptedServices, firstRing, nextRing
+use cluster/models/settling: PromptAgents
 
-model SavingController of ScriptedController {
-  nodes { Controller { initial: bare(3) } }
+stack DisklessController = Loopback, Controller, Executor, PromptAgents
+model SavingController {
+  nodes 1 of DisklessController { Controller { initial: bare(3) } }
+}
+stack DisklessReplicator = Loopback, CibStore, Replicator
+model SavingReplicator {
+  nodes 1 of DisklessReplicator
 }
 
 fn hasReport(all: list<Announce>): bool = exists one in all: one.msg is StatusReport(_, _, _)
@@ -63,7 +72,7 @@ scenario "a ring without quorum saves nothing, and announces a late quorum when 
   expect emitted(Announce) == [Announce(HasQuorum(true))]
 }
 
-scenario "a revocation that a node has missed is confirmed only when it is saved" on ScriptedReplicator {
+scenario "a revocation that a node has missed is confirmed only when it is saved" on SavingReplicator {
   run FirstCib(bare(2)) at 1
   run Regular(firstRing, { 1 }) at 1
   run Serving(quorate: true) at 1
@@ -83,7 +92,7 @@ const unedited: CommitState = CommitState(
   usedOn: firstRing.seq
 )
 
-scenario "a restarted node may have used its CIB on a later ring, so an uncommitted change is dropped" on ScriptedReplicator {
+scenario "a restarted node may have used its CIB on a later ring, so an uncommitted change is dropped" on SavingReplicator {
   run FirstCib(bare(2)) at 1
   run Regular(firstRing, { 1 }) at 1
   run Serving(quorate: true) at 1
@@ -146,7 +155,7 @@ const weighted: Tally = Tally(votes: { 1: 3, 2: 1, 3: 1 }, total: 5, quorum: 3, 
 const withDevice: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 3, quorum: 2, expected: 3, tieBreaker: Off)
 const tied: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 2, quorum: 2, expected: 2, tieBreaker: Lowest)
 
-scenario "disks count by their nodes' votes" on ScriptedReplicator {
+scenario "disks count by their nodes' votes" on SavingReplicator {
   expect isQuorumOf(weighted, { 1 }) and not isQuorumOf(weighted, { 2, 3 })
   expect isQuorumOf(withDevice, { 2 })
     and not isQuorumOf(withDevice, {})

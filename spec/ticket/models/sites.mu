@@ -247,7 +247,7 @@ model SitesKill {
   sometimes moves: exists n in there: n.running
   within unmoved: no n in there: n.running
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 1
-  expect holds, distinct 24_163
+  expect holds, distinct 27_138
 }
 /// The owner's member is paused for any length of time.
 model SitesPause of SitesKill {
@@ -282,7 +282,7 @@ model SitesRevoke of SitesKill {
     }
   }
   always revokedIsStopped: no m in first, n in here: m.revoked and n.running
-  expect holds, distinct 44_651
+  expect holds, distinct 58_231
 }
 /// The same while CIB writes fail: the cluster's daemon is dead for any time, and its service runs on.
 model SitesWriteFails of SitesRevoke {
@@ -295,7 +295,7 @@ model SitesWriteFails of SitesRevoke {
       run GrantTicket(immediate: true) at 2
     }
   }
-  expect holds, distinct 85_813
+  expect holds, distinct 112_973
 }
 /// The site loses power, and its cluster boots without the member.
 model SitesReboot of SitesKill {
@@ -341,7 +341,7 @@ model SitesOwnerWiped of SitesKill {
       restart 1
     }
   }
-  expect holds, distinct 8_361
+  expect holds, distinct 9_699
 }
 /// The arbitrator loses its state folder while the sites do not reach each other.
 model SitesArbitratorWiped of SitesKill {

@@ -107,7 +107,7 @@ model TicketRegistryReboot of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and (n.granted implies n.id == 1)
-  expect holds, distinct 19_616
+  expect holds, distinct 20_169
 }
 /// Clocks that gain or lose up to a quarter. Timers that are as short as a tick may fire at once here, so those of elections are longer.
 model TicketRegistryDrift of TicketRegistry {

@@ -5,7 +5,7 @@ import { muster } from '../../testing/muster.ts'
 
 const worker = `signal Work
 machine Worker {
-  config { eager: bool = false deployed true }
+  config { eager: bool deployed true }
   state { queue: list<int> = [1, 2]  steps: int = 0 }
   on Work {
     when steps < 3 else "it has finished"
@@ -14,7 +14,7 @@ machine Worker {
   }
 }
 stack Workers = Worker
-model Base { nodes 1 of Workers  world { operator Work at 1 } }
+model Base { nodes 1 of Workers { eager: false }  world { operator Work at 1 } }
 `
 
 function project(more, files = {}) {
@@ -64,7 +64,7 @@ describe('a replayed counterexample', () => {
     ['eventually many: 1.steps > 3', 'many is violated by a fair behaviour'],
     ['refines small: Fast { 1.steps as 1.steps }', 'small is violated at step 1'],
   ])('of `%s` names its property', async (clause, text) => {
-    const { run } = project(`model Fast of Base { deployed settings } model M of Base { ${clause} }`)
+    const { run } = project(`model Fast of Base { nodes { eager: true } } model M of Base { ${clause} }`)
     const [, path] = /--path (\S+)/.exec((await run('check', 'M')).stdout)
     expect(await run('check', 'M', '--path', path)).toMatchObject({ status: 0, stdout: expect.stringContaining(text) })
     expect((await run('check', 'M', '--path', path, '--must-hold')).status).toBe(1)
@@ -97,13 +97,25 @@ test('a checkpoint is refused when an imported name means another function', asy
 })
 
 test('a model says which settings it lacks of the deployed ones', async () => {
-  const { run } = project(`model Real of Base { deployed settings  always jumps: 1.steps in { 0, 3 } }
+  const { run } = project(`model Real of Base { nodes { eager: true }  always jumps: 1.steps in { 0, 3 } }
     model Unreal of Real { nodes { eager: false }  always jumps: true }`)
   expect(await run('check', 'Real')).toMatchObject({ status: 0, stdout: expect.not.stringContaining('deployed') })
   for (const model of ['Base', 'Unreal'])
     expect((await run('check', model)).stdout).toContain('not as deployed: Worker.eager')
   expect(JSON.parse((await run('check', 'Base', '--json')).stdout).models[0].notDeployed).toEqual(['Worker.eager'])
 })
+
+test.each(['bool deployed true', 'bool = false deployed true'])(
+  'a model that is silent about `%s` has that value',
+  async type => {
+    const text = `${worker.replace('bool deployed true', type)}
+    model Silent { nodes 1 of Workers  world { operator Work at 1 }  always slow: 1.steps != 3 or size(1.queue) == 0 }
+    model Explicit of Silent { deployed settings }`
+    const { run } = project('', { 'spec/worker.mu': text })
+    for (const model of ['Silent', 'Explicit'])
+      expect(await run('check', model)).toMatchObject({ status: 1, stdout: expect.stringContaining('after 1 step') })
+  },
+)
 
 test('walks take a file, and name the liveness that they do not check', async () => {
   const { root } = project('model M of Base { eventually many: 1.steps > 3 }')
@@ -133,7 +145,7 @@ test('an operator chooses among literal sets of nodes', async () => {
 })
 
 describe('a claim of a guarantee', () => {
-  const checks = `model Real of Base { deployed settings  always few: 1.steps <= 3  always any: 1.steps >= 0  expect holds }
+  const checks = `model Real of Base { nodes { eager: true }  always few: 1.steps <= 3  always any: 1.steps >= 0  expect holds }
     model Slow of Real { nodes { eager: false } }
     mutant Leaps of Worker on Real { change \`then 3 else 1\` to \`then 4 else 4\`  caught by few }`
   const claim = { text: 'It takes few steps.', property: 'few', search: 'Real', mutant: 'Leaps' }

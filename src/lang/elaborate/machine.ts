@@ -183,7 +183,7 @@ function fieldOf(scope: Scope, field: FieldDecl, state: boolean): TField {
       doc: field.doc,
       span: field.span,
       ...(initial && { initial }),
-      ...(deployed && { initial: deployed, deployed: true, ...(initial && { formerDefault: initial }) }),
+      ...(deployed && { initial: deployed, deployed: { formerDefault: initial } }),
     },
     field.name,
   )

@@ -15,7 +15,7 @@ type Any = Named & Record<string, any>
 function service(underWay = 10_000, group: string | null = 'g') {
   const made = configureNode({ name: 'Views', machines: [machineOf('Views'), machineOf('ViewFilter')] }, 1, {
     Views: { group, underWay, opens: true },
-    ViewFilter: { enabled: group !== null, opens: true, participants: null, present: false, uniqueQuorum: true },
+    ViewFilter: { enabled: group !== null, awaitsSaves: false, participants: null, present: false, uniqueQuorum: true },
   })
   if ('refused' in made) throw new Error(made.refused.join())
   const { node } = made

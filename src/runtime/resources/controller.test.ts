@@ -3,9 +3,11 @@ import { Controller, type ControllerState } from '../../../gen/cluster/controlle
 import { Executor } from '../../../gen/cluster/executor.ts'
 import { FenceScheduler } from '../../../gen/cluster/fence-scheduler.ts'
 import { Leases } from '../../../gen/cluster/leases.ts'
-import type { Announce, Cluster, RunAgent } from '../../../gen/cluster/messages.ts'
+import { type Announce, type Cluster, noKnowledge, type RunAgent } from '../../../gen/cluster/messages.ts'
 import { emptyHistory } from '../../../gen/cluster/outcomes.ts'
+import { presumedCommitted } from '../../../gen/cluster/replication/commits.ts'
 import { CibStore, Replicator } from '../../../gen/cluster/replication.ts'
+import { protocolVersion } from '../../../gen/cluster/versions.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep, type Stack } from '../../core/stack.ts'
@@ -35,8 +37,10 @@ function stage(initial: Cluster, kept?: NodeState) {
     state = step.state
     const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
     emitted.push(...signals)
-    for (const one of signals)
+    for (const one of signals) {
       if (one.kind === 'Announce') sendSignal('Announced', { word: (one as Announce).word, from: 1 })
+      if (one.kind === 'AwaitSave') sendSignal('SaveEnded', { ...one, kind: 'SaveEnded', stored: true })
+    }
   }
   const other = (kind: string, fields: Fields) => sendSignal('Announced', { word: rec({ kind, ...fields }), from: 2 })
   function form(...ids: number[]): void {
@@ -45,7 +49,9 @@ function stage(initial: Cluster, kept?: NodeState) {
     sendSignal('QuorumChanged', { quorate: true })
     sendSignal('SyncDone', { ring })
     if (!ids.includes(2)) return
-    other('Offers', { ring, revision: rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 }), served: false, protocol: 8 })
+    const revision = rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 })
+    other('CommitOffer', { ring, commit: presumedCommitted(revision) })
+    other('Offers', { ring, revision, served: false, protocol: protocolVersion })
     const blank = {
       departed: false,
       since: 1,
@@ -56,7 +62,11 @@ function stage(initial: Cluster, kept?: NodeState) {
       absences: mapOf([]),
       seen: mapOf([]),
     }
-    other('Brings', { ring, report: rec({ ...blank, quorate: true, fresh: true, own: emptyHistory }) })
+    other('StatusReport', {
+      ring,
+      knowledge: noKnowledge,
+      report: rec({ ...blank, quorate: true, fresh: true, own: emptyHistory }),
+    })
   }
   /** Completes agent calls successfully until there are no more. */
   function work(): void {
@@ -110,7 +120,7 @@ test('a new CIB adds a member without fencing it, while actions are pending', ()
   const { sendSignal, work, all, status } = stage(among([alpha]))
   // Its name moves the other node to the second index.
   const cluster = among([alpha, { id: 2, name: 'aleph' }])
-  sendSignal('Ask', { id: 1, order: rec({ kind: 'Configure', cluster, changed: setOf([]) }) })
+  sendSignal('Reconfigured', { cluster, changed: setOf([]) })
   work()
   expect(all('FencingWanted')).toEqual([])
   expect(status()).toMatchObject({ settled: true, resources: [{ on: ['aleph'] }, { on: ['alpha'] }] })

@@ -1,5 +1,4 @@
 import { expect, test, vi } from 'vitest'
-import { unfencingProtocol } from '../../../gen/cluster/versions.ts'
 import { fenceRequests } from './fence-requests.ts'
 import { cib, clusterIn } from './testing/cib.ts'
 
@@ -8,9 +7,9 @@ const settled = () => new Promise(setImmediate)
 const error = (part: string) => ({ error: expect.stringContaining(part) })
 
 /** The requests of an operator on alpha, in simulated time. */
-function operating(protocol = unfencingProtocol) {
+function operating() {
   const history = { events: [] as object[], origins: new Set(), awaited: new Set() }
-  const node = { self: 1, stack: { machines: [{ name: 'Replicator' }, { name: 'FenceHistory' }] } }
+  const node = { self: 1, stack: { machines: [{ name: 'FenceHistory' }] } }
   let now = 1000
   const timers = new Map<() => void, number>()
   const after = (ms: number, fire: () => void) => {
@@ -19,11 +18,7 @@ function operating(protocol = unfencingProtocol) {
   }
   const context = { cluster: () => cluster, system: { clock: { now: () => now, wall: () => now, after } } }
   const order = vi.fn(async (): Promise<object> => ({ done: true }))
-  const { requests, handlerFor } = fenceRequests(
-    { node, state: () => [{ protocol }, history] } as never,
-    context as never,
-    order,
-  )
+  const { requests, handlerFor } = fenceRequests({ node, state: () => [history] } as never, context as never, order)
   return {
     order,
     history,
@@ -42,11 +37,9 @@ function operating(protocol = unfencingProtocol) {
   }
 }
 
-test('nothing is ordered for an unknown node, or if a member would not understand the order', async () => {
-  const { fence, order } = operating(unfencingProtocol - 1)
+test('nothing is ordered for an unknown node', async () => {
+  const { fence, order } = operating()
   expect(await fence('off', { node: 'gamma' })).toEqual(error('there is no node gamma'))
-  expect(await fence('on')).toEqual(error('unfencing by command needs this release'))
-  expect(await fence('off', { delay: -1 })).toEqual(error('a delay of -1 needs this release'))
   expect(order).not.toHaveBeenCalled()
 })
 

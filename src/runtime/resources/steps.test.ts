@@ -72,16 +72,12 @@ test('a promotion waits for the demotion of a cloned group that is only half pro
     resources: `<master id="both"><group id="pair">${dummy('x')}${dummy('y')}</group></master>`,
     states: { a: state('start', 100), b: state('promote', 5) },
   })
-  const isOrdered = (protocol: number) => {
-    const { steps } = planTransition(rec({ ...idleInput(input.cib), protocol }))
-    const [promotion, demotion] = ['promote', 'demote'].map(
-      task =>
-        [...steps].find(
-          ([, { deed }]) => deed.kind === tags.RunOperation && deed.job.name === 'x' && deed.job.task === task,
-        )[0],
-    )
-    return withPredecessors(steps, setOf([promotion])).has(demotion)
-  }
-  // The members of an older ring must plan alike, and their gate refuses that promotion.
-  expect([9, 10].map(isOrdered)).toEqual([false, true])
+  const { steps } = planTransition(idleInput(input.cib))
+  const [promotion, demotion] = ['promote', 'demote'].map(
+    task =>
+      [...steps].find(
+        ([, { deed }]) => deed.kind === tags.RunOperation && deed.job.name === 'x' && deed.job.task === task,
+      )[0],
+  )
+  expect(withPredecessors(steps, setOf([promotion])).has(demotion)).toBe(true)
 })

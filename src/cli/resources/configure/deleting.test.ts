@@ -13,8 +13,8 @@ order late Mandatory: site batch
 const withoutBatch = text.replace(/^.*batch.*\n/gm, '')
 afterEach(() => void vi.unstubAllEnvs())
 
-function cluster(protocol?: number) {
-  const operator = operated({ beforeEach, afterEach }, cib, protocol)
+function cluster() {
+  const operator = operated({ beforeEach, afterEach }, cib)
   const apply = (given: string, more = '') => `cib apply ${operator.saved(given)} --force --allow-delete${more}`
   beforeEach(async () => {
     await operator.done(apply(text, ' --wait'))
@@ -125,28 +125,5 @@ describe('a deletion', () => {
     await done(apply(`${withoutBatch}primitive other ocf:muster:Trial meta target-role=Stopped\n`, ' --timeout 60'))
     expect(node().active).toContain('other')
     end()
-  })
-})
-
-describe('during a rolling upgrade, a deletion', () => {
-  const { node, typed, done, exported, apply, slow } = cluster(9)
-
-  test('disables the resources first, since the ring would stop them in no order', async () => {
-    await done(apply(text.replaceAll('files', 'mount').replace(/^.*batch.*\n/gm, ''), ' --wait'))
-    expect(node().calls.slice(0, 5)).toEqual(['stop batch', 'stop web', 'stop alias', 'stop files', 'start mount'])
-    expect(await exported()).not.toContain('Stopped')
-  })
-
-  test("is refused rather than undo another operator's change", async () => {
-    const end = slow('batch')
-    const applying = typed(apply(withoutBatch))
-    await vi.waitFor(() => expect(node().calls).toContain('stop batch'))
-    await done('constraint location site alpha --score 5')
-    end()
-    expect(await applying).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining('Disabled, but not deleted: batch'),
-    })
-    expect(await exported()).toContain('site-prefers-alpha')
   })
 })

@@ -10,10 +10,10 @@ interface Hooks {
 }
 
 /** Gives each test a lone node with this CIB, and the commands of its operator. */
-export function operated({ beforeEach, afterEach }: Hooks, cib: string, protocol?: number) {
+export function operated({ beforeEach, afterEach }: Hooks, cib: string) {
   let node: LoneNode
   beforeEach(async () => {
-    node = await loneNode(cib, { protocol })
+    node = await loneNode(cib)
   })
   afterEach(() => node.close())
 

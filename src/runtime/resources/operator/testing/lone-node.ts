@@ -44,17 +44,15 @@ const machines = [
   'Controller',
   'Executor',
 ]
+/** The disk saves at once. */
+const diskAnswers: Readonly<Record<string, string>> = { AwaitSave: 'SaveEnded', CheckStored: 'StoredChecked' }
 const members = [{ id: 1, name: 'alpha' }]
 
-/** `protocol` is that of an earlier release. */
-export async function loneNode(
-  cib: string,
-  { protocol, ...options }: Pick<RequestsOptions, 'checkCost'> & { readonly protocol?: number | undefined } = {},
-): Promise<LoneNode> {
+export async function loneNode(cib: string, options: Pick<RequestsOptions, 'checkCost'> = {}): Promise<LoneNode> {
   const whole = await controllerStack(false)
   const stack = { name: 'Lone', machines: whole.machines.filter(one => machines.includes(one.name)) }
   const initial = clusterOf(cib, 'cib.xml', members).cluster as never
-  const { node } = configureNode(stack, 1, { Controller: { initial }, Replicator: protocol ? { protocol } : {} }) as {
+  const { node } = configureNode(stack, 1, { Controller: { initial } }) as {
     node: Node
   }
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
@@ -71,6 +69,8 @@ export async function loneNode(
       const { signal: emitted } = effect
       if (emitted.kind === 'Announce')
         queueMicrotask(() => sendSignal(rec({ kind: 'Announced', word: (emitted as Announce).word, from: 1 })))
+      else if (emitted.kind in diskAnswers)
+        queueMicrotask(() => sendSignal(rec({ ...emitted, kind: diskAnswers[emitted.kind] as string, stored: true })))
       else resources.handlerFor(emitted.kind)?.(emitted)
     }
   }
