@@ -1,23 +1,20 @@
 /** The tests of the previous release that may fail. Each either expects a result that was wrong, or depends on nothing that users see. */
 export const excuses: readonly (readonly [name: RegExp, reason: string])[] = [
+  [/^module cluster\//, "It uses the controller's modules, which are internal, or is built on a model that does."],
   [
-    /^scenario "a (?:ring that lacks a node waits for the save|whole ring acts at once)/,
-    'It expects the status report of protocol 10, and that a ring without quorum saves its members, which could undo a fencing.',
+    /^module (?:satellite\/(?:models\/reports|scenarios\/resources)|ticket\/(?:models\/(?:sites|sites-controller|contracts\/members|convergence|deep|late-messages|latency|manual|member-storms|registry|registry-assumptions|registry-floating|release|site-outages)|scenarios\/(?:fresh-answers|late-messages|members)))$/,
+    "It is built on the controller's models.",
   ],
   [
-    /^scenario "a registry's owner times its lease/,
-    'It expects that an owner ignores a rival until its next heartbeat, which kept a resumed site running beside the new owner.',
+    /^module (?:totem\/scenarios\/link-rules|satellite\/(?:models\/(?:bench|contracts\/connections|lone-parent|returns)|scenarios\/(?:commands|exchanges|lost-history|replay-buffer|satellite|sessions)))$/,
+    'It names a declaration that served only peers before 0.7.0, or is built on a model that does.',
   ],
   [
-    /^scenario "a relayed message is delivered once, except a join"$/,
-    'It expects that a satellite drops a duplicate in silence, although other nodes deliver it there. The satellite now reports a gap.',
+    /^module groups\/scenarios\/view-filter$/,
+    'It reads the functions that stood for former variables of `ViewFilter`.',
   ],
   [
-    /^timelines: power-loss$/,
-    'It expects one exact length in the headline. The headline now gives the bounds of an outage, and the same scene checks those today.',
-  ],
-  [
-    /^tickets-live: clock_steps$/,
-    'It waits for the old wording of a log line. A member now logs a step of the clock in the same words as a node.',
+    / in votequorum\/scenarios\/(?:devices|exchanges|histories|outcomes)$|^scenario "(?:a delisted node stays until it is fenced|a member joins, commits, recovers for four visits)/,
+    'Its model expects the default of a setting, and now gets the deployed value.',
   ],
 ]
