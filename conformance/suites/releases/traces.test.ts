@@ -8,6 +8,7 @@ import { muster } from '../../../src/testing/muster.ts'
 import { conform } from '../../checker/traces/conform.ts'
 import { linkRelease, type Release } from '../../checker/traces/linked-release.ts'
 import { firstHeaderOf } from '../../checker/traces/segments.ts'
+import { updateImports } from './testing/imports.ts'
 
 /** The traces of one run. They are accepted unless the run names the property that they violate. */
 interface Run {
@@ -128,6 +129,7 @@ test.each(
 
 test("the trace of a user's spec from ffd3991 is accepted", async () => {
   const project = path.join(data.folder, 'ffd3991', 'project')
+  updateImports(project)
   const { status, stdout } = await muster(
     'conform',
     `${project}/traces/lock.jsonl`,
