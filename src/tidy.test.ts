@@ -7,7 +7,7 @@ const root = path.resolve(import.meta.dirname, '..')
 
 const language = ['core', 'lang']
 const ring = ['os', 'core', 'trace', 'formats', 'gen', 'runtime/host']
-const groups = [...ring, 'spec-loader', 'runtime/ring']
+const groups = [...ring, 'spec-loader', 'runtime/ring', 'runtime/earlier']
 const running = [...groups, 'runtime/protocol', 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** The services, each in its own folder. */
 const services = [
@@ -58,6 +58,7 @@ const mayImport: Record<string, readonly string[]> = {
   report: [...language, 'explore', 'trace', 'history', ...running, ...services, 'simulate'],
   'runtime/host': ['core', 'trace', 'os'],
   'runtime/ring': ring,
+  'runtime/earlier': ring,
   'runtime/protocol': groups,
   'runtime/groups': [...groups, 'runtime/protocol'],
   'runtime/control': [...groups, 'runtime/protocol', 'runtime/groups'],

@@ -8,12 +8,14 @@ import type { Node, NodeState, Stack } from '../../../src/core/stack.ts'
 import type { Element } from '../../../src/formats/cib/xml.ts'
 import { reservePort } from '../../../src/launch/ports.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
+import { withCurrentCib } from '../../../src/runtime/earlier/cib.ts'
+import { withCurrentViews } from '../../../src/runtime/earlier/views.ts'
 import { realFiles } from '../../../src/runtime/host/files.ts'
-import { openStore, type Stored, type StoreOptions } from '../../../src/runtime/host/store.ts'
+import { openStore, type Stored } from '../../../src/runtime/host/store.ts'
 import { activeRecordFile } from '../../../src/runtime/resources/active-record.ts'
 import { epochOf, exportedAt } from '../../../src/runtime/resources/cib/export.ts'
+import { recompiled, withEncryptedSource } from '../../../src/runtime/resources/cluster.ts'
 import { machineState } from '../../../src/runtime/resources/machines.ts'
-import { withCurrentCib } from '../../../src/runtime/resources/migration.ts'
 import { memberMachines } from '../../../src/runtime/tickets/configure.ts'
 import { startMember } from '../../../src/runtime/tickets/member.ts'
 import { generatedMachines, linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
@@ -21,6 +23,7 @@ import { controllerStack, corosyncStack, remoteStack, satelliteStack } from '../
 import { unpack } from '../../../src/testing/archives.ts'
 import { encodeKept } from '../../../src/trace/events.ts'
 import { parseRecheck, verdictFile } from '../../../src/trace/rechecks.ts'
+import { updateImports } from './testing/imports.ts'
 
 // conformance/corpus/README.md describes what had happened in each of these clusters.
 const data = unpack(
@@ -60,6 +63,7 @@ describe('the state folders of ffd3991', () => {
   })
 
   test("give a user's machines their durable fields", async () => {
+    updateImports(at('ffd3991', 'project'))
     const [server, client] = [await userStack('ffd3991', 'Dispenser'), await userStack('ffd3991', 'Customer')]
     expect(durable('ffd3991/project/.muster/Counter', server, 1)).toEqual({ Dispenser: { last: 3 } })
     expect(durable('ffd3991/project/.muster/Counter', client, 2)).toEqual({ Customer: {} })
@@ -192,8 +196,13 @@ function ownerOf(folder: string): number {
   return Number(/kept_(\d+)/.exec(readdirSync(at(folder)).join())?.[1])
 }
 
-function stateIn(folder: string, stack: Stack, id: number, options?: StoreOptions): NodeState {
-  const { state } = openStore(at(folder), stack, id, options).kept
+function stateIn(
+  folder: string,
+  stack: Stack,
+  id: number,
+  convert: (stored: Stored) => Stored | string = stored => stored,
+): NodeState {
+  const { state } = openStore(at(folder), stack, id, { adapt: stored => convert(withCurrentViews(stored)) }).kept
   assert(state, `${folder} has no state`)
   return state
 }
@@ -204,7 +213,9 @@ function durable(folder: string, stack: Stack, id: number = ownerOf(folder)): St
 }
 
 function configurationIn(folder: string, stack: Stack): Configuration {
-  const state = stateIn(folder, stack, ownerOf(folder), { adapt: withCurrentCib })
+  const state = stateIn(folder, stack, ownerOf(folder), stored =>
+    withCurrentCib(stored, { recompiled, withEncryptedSource }),
+  )
   const stored = machineState({ stack } as Node, state, 'CibStore')?.stored
   assert(stored, `${folder} has no CIB`)
   return stored.current

@@ -119,7 +119,10 @@ export async function run(options: NodeOptions): Promise<number> {
 
 async function metricsServer({ daemon }: Member, listen: Listen | undefined): Promise<Service[]> {
   if (listen === undefined) return []
-  const server = await openWhenPossible(listen, () => openMetrics(listen, daemon.metrics), daemon)
+  const server = await openWhenPossible(listen, () => openMetrics(listen, daemon.metrics), {
+    clock: realClock,
+    log: daemon.log,
+  })
   daemon.log('metrics', `metrics at ${server.url}`)
   return [server]
 }

@@ -2,10 +2,9 @@ import { once } from 'node:events'
 import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { type AddressInfo, createServer, isIP, isIPv6, type Socket } from 'node:net'
 import { canonicalAddress } from '../../formats/addresses.ts'
-import type { Assembly } from '../daemon/daemon.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { countRequest } from '../host/heap.ts'
-import { bindLater, isMissingAddress } from '../ring/late-address.ts'
+import { bindLater, isMissingAddress, type Waiting } from '../ring/late-address.ts'
 import { maxHeaderBytes, onFirstRequest } from './first-request.ts'
 
 export interface Listen {
@@ -161,11 +160,11 @@ function namesLoopback(host = ''): boolean {
 export function openWhenPossible(
   listen: Listen,
   open: () => Promise<MetricsServer>,
-  { system, log }: Pick<Assembly, 'system' | 'log'>,
+  { clock, log }: Pick<Waiting, 'clock' | 'log'>,
 ): Promise<MetricsServer> {
   return open().catch(error => {
     if (!isMissingAddress(error)) throw error
-    const stop = bindLater(open, { what: '--metrics', address: listen.address, clock: system.clock, log })
+    const stop = bindLater(open, { what: '--metrics', address: listen.address, clock, log })
     return { url: metricsUrl(listen), close: async () => (await stop())?.close() }
   })
 }

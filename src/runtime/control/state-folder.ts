@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
-import { homedir } from 'node:os'
 import path from 'node:path'
+import { earlierSatelliteFolders } from '../earlier/folders.ts'
 import { controlPath } from './control.ts'
 
 /** The state folders of installed daemons, as in their systemd units. */
@@ -13,21 +13,6 @@ const local = '.muster'
 /** The existing folders of an installed daemon of this kind. A satellite has those of a node, or one of an earlier release. */
 export function installedFolders(kind: DaemonKind): readonly string[] {
   return [systemFolders[kind], ...(kind === 'node' ? earlierSatelliteFolders() : [])].filter(one => existsSync(one))
-}
-
-/**
- * Up to release 0.5.0 a satellite had no unit, and kept its state below its working folder. That is `/` for a unit of the operator's own,
- * and usually the home folder otherwise.
- */
-export function earlierSatelliteFolders(): readonly string[] {
-  return [...new Set([process.cwd(), '/', homedir()])].flatMap(base => {
-    const parent = path.join(base, local)
-    try {
-      return readdirSync(parent).flatMap(name => (/^satellite-\d+$/.test(name) ? [path.join(parent, name)] : []))
-    } catch {
-      return []
-    }
-  })
 }
 
 /**

@@ -5,6 +5,7 @@ import { rec } from '../../core/value.ts'
 import { recordedLines } from '../../trace/conf-lines.ts'
 import type { SaveOrder } from '../../trace/format.ts'
 import type { Origin } from '../../trace/record.ts'
+import { withCurrentViews } from '../earlier/views.ts'
 import { signalDispatcher } from '../groups/listeners.ts'
 import { backgroundSaves, type Disk } from '../host/background-saves.ts'
 import { createHost, type Host } from '../host/host.ts'
@@ -57,11 +58,16 @@ interface Surroundings {
 
 /** Opens the store of one host of a daemon, and connects the host to it, to its traces and to its services. */
 export function openHost(node: Node, options: HostOptions, around: Surroundings): Omit<ServedHost, 'remove'> {
-  const { folder = around.folder, send, multicast, saves: order, file } = options
+  const { folder = around.folder, send, multicast, saves: order, file, adapt = stored => stored } = options
   const { recorder, origin, disks, beforeInput, onHalt } = around
   const { clock, files } = around.system
   const [{ stack }, { witness }] = [node, recorder]
-  const store = openStore(folder, stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
+  const store = openStore(folder, stack, node.self, {
+    reserveBytes: smallReserveBytes,
+    ...options,
+    files,
+    adapt: stored => adapt(withCurrentViews(stored)),
+  })
   const saves = backgroundSaves(store, {
     stack,
     clock,

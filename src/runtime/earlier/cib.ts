@@ -5,11 +5,17 @@ import { importedConfiguration } from '../../../gen/cluster/stored-state.ts'
 import { List, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
-import { clusterOf, nameIn, withEncryptedSource } from './cluster.ts'
 
-/** Upgrades the stored state of earlier releases, which may lack the variables that are given defaults here. */
-export function withCurrentCib(stored: Stored): Stored | string {
-  const now = withConfiguration(stored)
+/** The work on a CIB's text that the first format needs. It belongs to the resource manager, which this folder does not import. */
+export interface CibTexts {
+  readonly withEncryptedSource: (cluster: Cluster) => Cluster
+  /** Compiles the text again, which masks secrets in the scheduler's input. */
+  readonly recompiled: (cluster: Cluster) => Cluster['cib']
+}
+
+/** Converts the state of a node with resources, which may lack the variables that are given defaults here. */
+export function withCurrentCib(stored: Stored, texts: CibTexts): Stored | string {
+  const now = withConfiguration(stored, texts)
   if (typeof now === 'string' || !now.CibStore) return now
   const { recordedHome = null, recordedCommit = null, recordedNames = [] } = stored.CibStore ?? {}
   return {
@@ -22,7 +28,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
 }
 
 /** Format 1 was the controller's replica, status included. */
-function withConfiguration(stored: Stored): Stored | string {
+function withConfiguration(stored: Stored, { withEncryptedSource, recompiled }: CibTexts): Stored | string {
   const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
   if (!old) return withEditLog(stored)
   const { devices: _, ...withoutDevices } = old.cluster
@@ -57,10 +63,4 @@ function withEditLog(stored: Stored): Stored {
     ...stored,
     CibStore: { stored: { current: completed(old.current), discarded: old.discarded.map(completed) } },
   }
-}
-
-/** Compiles the text again, which masks secrets in the scheduler's input. */
-function recompiled(old: Cluster): Cluster['cib'] {
-  const members = old.hosts.keys.map(id => ({ id, name: nameIn(old, id) }))
-  return (clusterOf(old.source, 'CIB', members, { stored: true }).cluster ?? old).cib
 }

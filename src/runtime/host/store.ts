@@ -240,17 +240,12 @@ function load(
   const incarnation = (record ?? found).lives
   const json = record ? (jsonWithDelta(found.kept as Json, record.delta) as Stored | null) : found.kept
   if (json === null) return { kept: { incarnation }, found }
-  const stored = adapt(withAddedVariables(json))
+  const stored = adapt(json)
   if (typeof stored === 'string') throw new MisfitError(file, stored)
   const state = decodeKept(stack, stored)
   // The path begins with `input.kept`, which has a meaning only in a trace.
   if ('why' in state) throw new MisfitError(file, [state.path.slice(2).join('.'), state.why].filter(Boolean).join(': '))
   return { kept: { incarnation, state }, found }
-}
-
-/** Fills in the durable variables that a machine of the library has gained. Users' stacks may contain it too. */
-function withAddedVariables(stored: Stored): Stored {
-  return stored.ViewFilter ? { ...stored, ViewFilter: { memoryOwner: '', memories: [], ...stored.ViewFilter } } : stored
 }
 
 function refusal(file: string, why: string): StoreError {

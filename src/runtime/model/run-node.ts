@@ -11,6 +11,7 @@ import { random } from '../../core/random.ts'
 import { awaits, type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import { projectRoot } from '../../spec-loader/project.ts'
+import { withCurrentViews } from '../earlier/views.ts'
 import { createHost, type Host } from '../host/host.ts'
 import { type Ports, witnessed } from '../host/ports.ts'
 import { emits, signalOf } from '../host/signals.ts'
@@ -280,7 +281,7 @@ function openDurable(folder: string, { stack, self }: Node, migrate: Migrate = k
   )
   return openStore(folder, stack, self, {
     adapt: stored => {
-      const kept = migrate(stored)
+      const kept = migrate(withCurrentViews(stored))
       const lost = Object.entries(kept)
         .flatMap(([machine, fields]) => Object.keys(fields).map(field => `${machine}.${field}`))
         .find(field => !durable.includes(field))

@@ -4,10 +4,11 @@ import { type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '.
 import { transportService } from '../daemon/ring-services.ts'
 import { largeReserveBytes } from '../daemon/served-host.ts'
 import { realSystem } from '../daemon/system.ts'
+import { withCurrentCib } from '../earlier/cib.ts'
 import type { Failure } from '../protocol/errors.ts'
 import type { Request } from '../protocol/request.ts'
+import { recompiled, withEncryptedSource } from '../resources/cluster.ts'
 import { salvage } from '../resources/lost-state.ts'
-import { withCurrentCib } from '../resources/migration.ts'
 import { type ParentOptions, parentService } from '../satellites/parent-service.ts'
 import { familyWatch } from './address-family.ts'
 import { withBackgroundWork } from './background-work.ts'
@@ -85,7 +86,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       file: options.configuration?.first.source.text,
       ...(lost && { onDamage: lost.onDamage, loss: lost.loss }),
       ...(options.members && {
-        adapt: withCurrentCib,
+        adapt: stored => withCurrentCib(stored, { recompiled, withEncryptedSource }),
         reserveBytes: largeReserveBytes,
         deferrable: 'CibStore',
         probesDisk: true,

@@ -50,7 +50,10 @@ export function openStatusPage(
     })
   }
   const page = statusPage(overview)
-  return openWhenPossible(listen, () => openMetrics(listen, () => sources() && daemon.metrics(), page), daemon)
+  return openWhenPossible(listen, () => openMetrics(listen, () => sources() && daemon.metrics(), page), {
+    clock: daemon.system.clock,
+    log: daemon.log,
+  })
 }
 
 /** The read-only page. Its script polls, so that a browser holds no connection. */

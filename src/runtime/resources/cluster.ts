@@ -196,3 +196,9 @@ function withMembers(root: Element, members: readonly Member[]): Element {
   )
   return { ...root, attributes, children: [{ ...configuration, children: [all, ...others] }] }
 }
+
+/** Compiles the text of a stored CIB again. One that no longer compiles stays as it is. */
+export function recompiled(stored: Cluster): Cluster['cib'] {
+  const members = stored.hosts.keys.map(id => ({ id, name: nameIn(stored, id) }))
+  return (clusterOf(stored.source, 'CIB', members, { stored: true }).cluster ?? stored).cib
+}

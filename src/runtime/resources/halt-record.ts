@@ -1,7 +1,5 @@
-/* systemd restarts a daemon that has halted, so it leaves a record for its successor (see `spec/cluster/inheritance.mu`). */
-import path from 'node:path'
 import type { System } from '../daemon/system.ts'
-import { readText } from '../host/state-file.ts'
+import { takeHaltFile } from '../earlier/records.ts'
 
 type Machine = Pick<System, 'files' | 'memoryOf' | 'clock' | 'bootId'>
 
@@ -19,14 +17,10 @@ export function recordHalt(folder: string, { memoryOf, clock, bootId }: Machine)
 /** The milliseconds since the previous daemon has halted, if it has in this boot. It removes the record. */
 export function takeHaltRecord(folder: string, { files, memoryOf, clock, bootId }: Machine): number | undefined {
   const memory = memoryOf(folder)
-  // Release 0.6.0 has it in the state folder.
-  const file = path.join(folder, name)
   try {
     const kept = memory.read(name)
-    const text = kept ?? readText(files, file)
     if (kept !== undefined) memory.remove(name)
-    else if (text !== undefined) files.remove?.(file)
-    const { boot, at } = JSON.parse(text ?? '{}')
+    const { boot, at } = JSON.parse(kept ?? takeHaltFile(files, folder) ?? '{}')
     return boot === bootId() && at <= clock.now() ? clock.now() - at : undefined
   } catch {
     return undefined

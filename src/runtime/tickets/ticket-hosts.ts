@@ -7,8 +7,8 @@ import { List, rec, same } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import type { Assembly, DaemonOptions, ServedHost } from '../daemon/daemon.ts'
+import { predatesMemberLists, withCurrentTicket } from '../earlier/ticket.ts'
 import { withReading } from '../host/readings.ts'
-import type { Stored } from '../host/store.ts'
 import { ofTicket } from './codec.ts'
 import { type Mode, memberFields, memberSettings, ticketNodes, writtenOptions } from './configure.ts'
 import { membersService } from './members/service.ts'
@@ -59,8 +59,11 @@ export function ticketHosts(
       folder: path.join(options.folder, file),
       saves: 'beforeSends',
       adapt: stored => {
-        isUpgraded = !('RegistryMembers' in stored)
-        return upgraded(stored, node)
+        isUpgraded = predatesMemberLists(stored)
+        const isManual = node.stack.machines[0]?.name === 'ManualTicket'
+        return isManual === 'ManualTicket' in stored
+          ? withCurrentTicket(stored)
+          : 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
       },
       ...(options.trace && (conf.tickets.length > 1 || !isFirstFile) && { trace: `${options.trace}.${file}` }),
       send: (to, message) => network.transport.send(to, ofTicket(name, message)),
@@ -139,28 +142,4 @@ export function ticketHosts(
   }
 
   return { hosts, tickets, configure }
-}
-
-/** Adds the fields that earlier releases did not store. Returns an error text if the ticket's mode has changed. */
-function upgraded(stored: Stored, { stack }: Node): Stored | string {
-  const manual = stack.machines[0]?.name === 'ManualTicket'
-  if (manual !== 'ManualTicket' in stored)
-    return 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
-  const agreement = { version: 0, members: [], promised: null, accepted: null }
-  const all = { Candidacy: { bid: null, attributes: [] }, RegistryMembers: { agreement }, ...stored }
-  if (manual) return all
-  const { leader = null, revoked, vacant, term = 0 } = stored.Ticket ?? {}
-  const lastOwned = leader !== null || revoked || vacant ? term : -1
-  return {
-    ...all,
-    Ticket: {
-      active: false,
-      revoking: false,
-      vacant: false,
-      complete: true,
-      lastOwned,
-      promisedFor: 0,
-      ...stored.Ticket,
-    },
-  }
 }

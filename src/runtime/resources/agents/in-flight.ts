@@ -2,7 +2,8 @@ import { uptime } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type OrphanTreatment, orphanTreatment } from '../../../../gen/cluster/agent-order.ts'
 import { mayBeInFlight, needsRecord } from '../../../../gen/cluster/inheritance.ts'
-import { type RecordFolder, recordFolder } from '../../host/memory-folder.ts'
+import { actionFiles } from '../../earlier/records.ts'
+import type { RecordFolder } from '../../host/memory-folder.ts'
 import { hasLeaderSince, type ProcessState, processState } from './process-identity.ts'
 
 /**
@@ -39,7 +40,7 @@ interface Entry {
   readonly until: number
   readonly program?: string
   readonly began?: number
-  /** Release 0.6.0 and earlier ones have the pid as the name of the file. */
+  /** It is missing until the process has started. */
   readonly pid?: number
   /** The start time, which distinguishes the process from a later one with the same pid. */
   readonly since?: string
@@ -70,7 +71,7 @@ const realSystem: InFlightSystem = {
 
 /** Records are written to `memory`, or else to `folder`, in which earlier releases have theirs. */
 export function openInFlight(folder: string, log: (text: string) => void, memory?: RecordFolder): InFlight {
-  const onDisk = recordFolder(folder)
+  const onDisk = actionFiles(folder)
   const earlier = onDisk.names().flatMap(name => orphanOf(onDisk, name, realSystem) ?? [])
   if (!memory) return { orphans: earlier, record: recorder(onDisk, log, realSystem) }
   const { orphans, record } = inFlightIn(memory, log, realSystem)
@@ -110,7 +111,7 @@ function recorder(records: RecordFolder, log: (text: string) => void, system: In
 
 function orphanOf(records: RecordFolder, name: string, system: InFlightSystem): Orphan | undefined {
   const entry = attempt((): Entry | null => JSON.parse(records.read(name) ?? ''))
-  const pid = entry?.pid ?? Number(name)
+  const pid = entry?.pid ?? Number.NaN
   const timeLeft = (): number => Math.ceil((entry?.until ?? 0) - system.sinceBoot())
 
   function treatment(): OrphanTreatment {

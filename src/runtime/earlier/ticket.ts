@@ -1,0 +1,27 @@
+import type { Stored } from '../host/store.ts'
+
+/** Whether the release that stored this state had no agreed list of members. */
+export function predatesMemberLists(stored: Stored): boolean {
+  return !('RegistryMembers' in stored)
+}
+
+/** Adds the variables of a ticket that earlier releases did not store. */
+export function withCurrentTicket(stored: Stored): Stored {
+  const agreement = { version: 0, members: [], promised: null, accepted: null }
+  const all = { Candidacy: { bid: null, attributes: [] }, RegistryMembers: { agreement }, ...stored }
+  if ('ManualTicket' in stored) return all
+  const { leader = null, revoked, vacant, term = 0 } = stored.Ticket ?? {}
+  const lastOwned = leader !== null || revoked || vacant ? term : -1
+  return {
+    ...all,
+    Ticket: {
+      active: false,
+      revoking: false,
+      vacant: false,
+      complete: true,
+      lastOwned,
+      promisedFor: 0,
+      ...stored.Ticket,
+    },
+  }
+}
