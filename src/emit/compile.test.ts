@@ -66,8 +66,7 @@ test('code generated from an awkward spec compiles under the strict options of t
     symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'))
     writeFileSync(path.join(folder, 'package.json'), '{ "type": "module" }')
     mkdirSync(path.join(folder, 'gen/deep'), { recursive: true })
-    for (const [file, text] of generatedFiles(program))
-      if (!file.startsWith('library/')) writeFileSync(path.join(folder, 'gen', file), text)
+    for (const [file, text] of generatedFiles(program)) writeFileSync(path.join(folder, 'gen', file), text)
     writeFileSync(path.join(folder, 'gen/wrong.ts'), "const n: number = 'text'\n")
     const options = {
       extends: path.join(root, 'tsconfig.json'),

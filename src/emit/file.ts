@@ -76,8 +76,8 @@ interface Exports {
 function exportsOf(module: TModule, context: Context): Exports {
   const names = new Names(reserved)
   const of = new Map<unknown, string>()
-  // A project imports the types of the library from Muster's own gen/.
-  const hasSourceNames = context.isShipped || (context.project !== undefined && isLibrary(module))
+  // Only a project's own types have their serialised names. All other code is linked with Muster's own gen/.
+  const hasSourceNames = context.project === undefined || isLibrary(module)
   for (const { name, shape } of module.types) {
     const wanted = hasSourceNames && 'name' in shape && shape.name === name ? sourceNameOf(shape) : name
     of.set(shape, names.claim(wanted))

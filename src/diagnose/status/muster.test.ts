@@ -11,8 +11,8 @@ function printed({ b = {}, db = {}, ...rest }) {
   return resourcesText({
     ...{ ring: '1.d', quorate: true, settled: true, waitsFor: [], notes: [], tickets: {}, ...rest },
     nodes: [
-      { name: 'a', is: 'online' },
-      { name: 'b', is: 'online', ...b },
+      { name: 'a', is: 'online', attributes: {} },
+      { name: 'b', is: 'online', attributes: {}, ...b },
     ],
     resources: [
       { name: 'pdu', agent: 'stonith:fence_apc', on: ['a'], failures: [], doing: [] },
