@@ -185,8 +185,8 @@ stack SupplyFencers = Fencer, SupplyClient
 stack SuppliedNode = Supplies
 
 /// An attempt outlasts its ring, so two nodes can fence one target at the same time, even from different partitions. One fencer's `on`
-/// must not fall between the other's two `off` calls while the target has power. These fencers ask for no consent, as on a ring with an
-/// earlier release, which is safe for two attempts.
+/// must not fall between the other's two `off` calls while the target has power. These fencers ask for no consent, which
+/// is safe for two attempts.
 model FencersOverlap {
   nodes fencers: 2 of SupplyFencers
   nodes target: 1 of SuppliedNode

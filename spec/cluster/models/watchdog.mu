@@ -262,7 +262,7 @@ model WatchdogCondemned of WatchdogSplit {
   expect holds, distinct 31
 }
 
-/// Every partition has quorum, as after `muster quorum --expected 1`.
+/// Every partition has quorum, as after `muster quorum expected 1`.
 model WatchdogForcedQuorum of WatchdogSplit {
   nodes target { WatchdogPeers { quorum: 1 } }
   nodes others { WatchdogPeers { quorum: 1 } }

@@ -74,7 +74,7 @@ mutant UrgencyDropsNotifications of Controller on ScoreNotifiedWithoutTicket {
 /// The target's history is trusted, although the guest has arrived there and the history shows it as stopped.
 mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
   change `doubted := doubted + known.doubted` to ``
-  caught by nothingRefused
+  caught by once
 }
 
 /// Only known migrations are in doubt, but the source alone had begun this one when the ring broke.

@@ -32,7 +32,7 @@ mutant KeepsQuorumToItself of Controller on OnAnyQuorum {
 
 /// A change counts as applied although the save of its commit has failed.
 mutant IgnoresFailedCheck of Replicator on OnAnyDisk {
-  change `if not stored then NotStored(` to `if false then NotStored(`
+  change `if stored then RequestStored(` to `if true then RequestStored(`
   caught by acknowledgedIsSaved
 }
 

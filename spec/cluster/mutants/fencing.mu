@@ -123,7 +123,7 @@ mutant TrustsClosedPort of Fencer on UnfencingOverlaps {
 
 /// Only the target tries its unfencing.
 mutant OnlyTargetUnfences of FenceScheduler on Unfencing {
-  change `joined - { node } where coordinates()` to `joined - { node } where false`
+  change `[node] + [n for n in joined - { node }]` to `[node]`
   caught by usesAllUsable
 }
 

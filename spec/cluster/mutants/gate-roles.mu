@@ -29,7 +29,7 @@ mutant RefreshErasesRole of RoleWitness on GateRemembersUnprobed {
 
 /// With `requires=quorum`, a holder that is online does not count.
 mutant RequiresLiftsLimit of GateExaminer on GateRules {
-  change `limits.isCountedOnline and` to `false and`
+  change `and not limits.isCountedOnline` to ``
   caught by asSpecified
 }
 

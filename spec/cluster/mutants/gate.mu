@@ -54,7 +54,7 @@ mutant GateTrustsUnprobedNodes of GateExaminer on GateRules {
 
 /// A demotion counts although it has failed.
 mutant GateTrustsEveryDemotion of GateExaminer on GateRules {
-  change `t where t == taskDemote => if succeeded then` to `t where t == taskDemote => if true then`
+  change `let counts = succeeded or` to `let counts = o.task == taskDemote or succeeded or`
   caught by asSpecified
 }
 
@@ -168,7 +168,7 @@ mutant GateExcusesAnyResource of GateExaminer on GateRules {
 
 /// A failed probe counts as negative.
 mutant GateTrustsFailedProbes of GateExaminer on GateRules {
-  change `t where t == taskMonitor => if succeeded or` to `t where t == taskMonitor => if true or`
+  change `o.interval == 0 and showsFailure(o) and not isMasked(o, waived)` to `false`
   caught by asSpecified
 }
 
@@ -181,12 +181,6 @@ mutant GateTrustsEarlyProbes of GateExaminer on GateRules {
 /// A change of `globally-unique` hides a remembered instance.
 mutant GateForgetsRenumbered of GateExaminer on GateRules {
   change `and i.number not in limits.numbers` to `and false`
-  caught by asSpecified
-}
-
-/// A failed stop hides the failed demotion before it.
-mutant GateForgetsFailedDemotion of GateExaminer on GateRules {
-  change `and f.task == taskDemote` to `and false`
   caught by asSpecified
 }
 

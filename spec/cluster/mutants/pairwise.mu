@@ -34,7 +34,7 @@ mutant FailedMigrationExpiresLate of Controller on Pairwise27 {
 
 /// A resource starts while its opposite is being probed again.
 mutant OppositeIgnoresReprobes of Controller on Pairwise6 {
-  change `{ afterProbes(steps, work.cib, protocol) }` to `{}`
+  change `afterProbes(steps, work.cib)` to ``
   caught by nothingRefused
 }
 
@@ -64,7 +64,7 @@ mutant MigrationAbortsForReload of Controller on ReloadAfterMigration {
 
 /// The end of a demotion with a reload due aborts the transition.
 mutant DemotionAbortsForReload of Controller on ReloadAfterDemotion {
-  change `ReplanAfterActions("a demotion has` to `ReplanAtOnce("a demotion has`
+  change `ReplanAfterActions("a demotion has replaced a reload")` to `ReplanAtOnce("a demotion has replaced a reload")`
   caught by runsToItsEnd
 }
 

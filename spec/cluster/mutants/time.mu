@@ -61,7 +61,7 @@ mutant TrustsSlowClock of Controller on ExpiryDuringFencing {
 
 /// The result of any node advances the cluster's time.
 mutant AnyClockCounts of Controller on JuniorClockAhead {
-  change `or node == senior()` to `or true`
+  change `bool = node == senior()` to `bool = true`
   caught by seniorsTime
 }
 

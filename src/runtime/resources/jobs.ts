@@ -33,7 +33,7 @@ const recordedOnly: ActionResult = { status: statuses.done, code: codes.ok }
 export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
   const { cluster, here } = context
   const calls = createCalls(cluster, here)
-  const runner = jobRunner(context, calls, inherited, () => true)
+  const runner = jobRunner(context, calls, inherited)
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     FirstCib: () => inherited?.announce(),
@@ -51,7 +51,6 @@ export function jobRunner(
   { executor, sendSignal, log, system }: Omit<ResourceContext, 'cluster' | 'here'>,
   calls: AgentCalls,
   inherited: Inheritance | undefined,
-  canSettle: (stop: Job) => boolean,
 ): Jobs {
   const throttle = createThrottle(executor.run, system.clock, system.cores)
   const metadataOf = agentMetadata(executor)
@@ -107,14 +106,12 @@ export function jobRunner(
       const ended = await throttle.run(configured, 0)
       if (!repeatsAsRecorded(job, ended.status, ended.code)) return report(job, configured, ended)
     }
-    const { operation: called, delay } = old ? { operation: old, delay: 0 } : calls.callOf(job, notice)
-    const omitNotice = notice?.planned === 'Local' && !canSettle(job) && (await metadataOf(called)).settles
-    const operation = omitNotice ? withoutNotice(called) : called
+    const { operation, delay } = old ? { operation: old, delay: 0 } : calls.callOf(job, notice)
     inherited?.note(job, operation)
     const action = job.task === 'reload-agent' ? { action: (await metadataOf(operation)).reload } : undefined
     const [ended, settling] = await Promise.all([
       job.task === 'expect' ? recordedOnly : throttle.run({ ...operation, ...action }, delay),
-      notice?.planned === 'Local' && canSettle(job) && metadataOf(operation).then(one => one.settles),
+      notice?.planned === 'Local' && metadataOf(operation).then(one => one.settles),
     ])
     if (settling) sendSignal(rec({ kind: tags.SettlingRequested, job }))
     report(job, operation, ended)

@@ -18,7 +18,7 @@ export function drawClockSteps(r: Random, { sites, booth, ordinaryDay }: Setup, 
 
 /**
  * Checks that only a senior member's clock puts the cluster's time ahead, and that a failure on a node with a right clock is never dated
- * after both. Rings with an earlier release take the latest of all clocks.
+ * after both.
  */
 export function watchClocks(world: World): void {
   /** The machines whose clock has been ahead, and the sites at which such a machine has then been the senior. */

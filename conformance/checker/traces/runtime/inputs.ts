@@ -42,7 +42,7 @@ export const trustedSignals: Readonly<Record<string, readonly string[]>> = {
   'the translation of the CIB, whose parameters may be secret': ['SupplyCib', 'Prepared', 'ParametersCompared', 'CopyRead'],
   'the members and satellites that a reload lists': ['SettingsReloaded', 'SatellitesReloaded'],
   "the settings that a floating member keeps in its site's CIB": ['TakeOver', 'AgreementStored'],
-  'the free space of the disk, which only older protocols ask for': ['SpaceChecked'],
+  'the free space of the disk, which only the traces of releases up to 0.7.0 have': ['SpaceChecked'],
   'the progress of work within the process': [
     'TakeDeliveries', 'PlanDelayed', 'PlanArrived', tags.SettlingRequested, 'WatchdogArmed', 'CibRead', 'CopyWritten',
   ],

@@ -183,10 +183,10 @@ function unlessStale(error: unknown): undefined {
   throw error
 }
 
-/** Makes a change of an older command warn of the parameters that `revise` would refuse. */
+/** Makes a change of another command warn of the parameters that `revise` would refuse. */
 export function warningOfParameters(change: Change): Change {
   async function warn(node: Ask, before: Element, after: Element | Promise<Element>): Promise<string[]> {
-    // The change stands even if the node cannot answer, as one of an earlier release.
+    // The change stands even if the node cannot answer.
     const found = await Promise.resolve(after)
       .then(root => newMistakes(before, root, new Agents(node)))
       .catch(() => [])

@@ -22,7 +22,7 @@ export function dispatching({ cluster, sendSignal, log }: ResourceContext): List
     const host = from.hosts.get(satellite) ?? -1
     const call =
       plan && action >= 0 ? callIn({ ...plan, host }, job, actionAt(plan.work, action)) : unplannedCall(from, host, job)
-    return supplyText(from.source, { ...call, refusal: refusalOf(from, job.name), settles: true })
+    return supplyText(from.source, { ...call, refusal: refusalOf(from, job.name) })
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {

@@ -68,9 +68,7 @@ export function remoteService(
   })
   // The machine tracks parameter changes itself, so no text to compare is needed.
   const inherited = inheritanceOf(openRecords(folder, context), incarnation, context, () => '')
-  // Only the parent can detect that a planned start was abandoned, and one of an earlier release does not.
-  let parentSettles = false
-  const running = jobRunner(context, calls, inherited, () => parentSettles)
+  const running = jobRunner(context, calls, inherited)
   let released = false
   let onRelease = (): void => system.clock.soon(daemon.stop)
 
@@ -82,7 +80,6 @@ export function remoteService(
       if (supply) unreadable.delete(instanceOf(job))
       else unreadable.add(instanceOf(job))
       blocked.set(instanceOf(job), supply?.refusal)
-      parentSettles = supply?.settles === true
       calls.set(job, { ...(supply ?? nothing), source: '', action: undefined, planned: true, first: true })
     },
     [tags.ReadyToExit]: () => {

@@ -5,30 +5,28 @@ import type { Call } from '../calls.ts'
 interface Supply extends Pick<Call, 'ofResource' | 'attributes'> {
   /** Why the resource must not start. */
   readonly refusal?: string | undefined
-  /** The parent orders settling stops. */
-  readonly settles?: boolean
 }
 
 /** Serialises a supply. It contains parameters and is recorded in traces, so it is encrypted if the CIB's text `source` is. */
-export function supplyText(source: string, { ofResource, attributes, refusal, settles }: Supply): string {
+export function supplyText(source: string, { ofResource, attributes, refusal }: Supply): string {
   const { parameters, meta } = attributes
   return encryptedLike(
     source,
-    JSON.stringify({ own: Object.fromEntries(ofResource), parameters, meta, refusal, settles }),
+    // Without `settles`, a satellite of 0.7.0 would ask for no settling stops.
+    JSON.stringify({ own: Object.fromEntries(ofResource), parameters, meta, refusal, settles: true }),
   )
 }
 
 /** Returns undefined if the text is malformed. */
 export function readSupply(text: string): Supply | undefined {
   try {
-    const { own, parameters, meta, refusal, settles } = JSON.parse(decrypted(text)) as Record<string, unknown>
+    const { own, parameters, meta, refusal } = JSON.parse(decrypted(text)) as Record<string, unknown>
     if (!isTexts(own) || !isTexts(parameters) || !isTexts(meta)) return undefined
     if (refusal !== undefined && typeof refusal !== 'string') return undefined
     return {
       ofResource: new Map(Object.entries(own)),
       attributes: { parameters, meta },
       refusal,
-      ...(settles === true && { settles }),
     }
   } catch {
     return undefined
