@@ -9,7 +9,7 @@ import { Folder } from './folder.ts'
 
 /** Compiles and runs the manual's examples for `muster-ha/runtime`, and tests behaviour that needs real processes. */
 export async function runtime(): Promise<SuiteResult> {
-  const scenarios = { commands, library, finding, silence, quorum }
+  const scenarios = { commands, library, finding, silence, quorum, manyRings }
   const failures = []
   for (const [name, scenario] of Object.entries(scenarios)) {
     const folder = new Folder()
@@ -133,7 +133,7 @@ machine Mine {
 }
 stack Member = Evs, Totempg, Sync, Cpg, Votequorum, Mine
 model Members {
-  nodes 3 of Member { Evs { peers: nodes }, Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised } }
+  nodes 3 of Member { Evs { peers: nodes }, Votequorum { votes: { n: 1 for n in nodes } } }
   world { links datagram, lossy }
 }`
 
@@ -143,4 +143,22 @@ async function quorum(folder: Folder): Promise<void> {
   const addresses = await addressOption(3)
   const nodes = [2, 3].map(id => folder.muster(`run Members --node ${id} ${addresses}`))
   await Promise.all(nodes.map(node => node.prints('{"kind":"Led","leader":2}')))
+}
+
+const renewing = `use muster/totem/evs: Evs
+use muster/totem/types: Installed, RenewRing
+signal Renewed
+machine Renewer {
+  state { rings: int = 0 }
+  timer again = 5ms
+  on Installed { rings := rings + 1  if rings < 20 { arm again } else { emit Renewed } }
+  on again { emit RenewRing }
+}
+stack Renewing = Evs, Renewer
+model Renewals { nodes 1 of Renewing { Evs { peers: nodes } }  world { links datagram, lossy } }`
+
+/** With its deployed settings, the library's ring forms only sixteen rings unless the host confirms its saves. */
+async function manyRings(folder: Folder): Promise<void> {
+  folder.write('spec/renewals.mu', renewing)
+  await folder.muster(`run Renewals --node 1 ${await addressOption(1)}`).prints('{"kind":"Renewed"}')
 }

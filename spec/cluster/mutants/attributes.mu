@@ -119,9 +119,11 @@ mutant ProbesMigrationTarget of Controller on MigrationOfClone {
   caught by undisturbed
 }
 
-/// The transition waits for the result of a monitor that a stop has cancelled.
+/// The transition waits for the result of a monitor that a stop has cancelled. The planner no longer omits such a monitor,
+/// which would hide the fault.
 mutant WaitsForCancelledMonitor of Controller on MigrationOfCloneProbed {
   change `when cancelsMonitors(job) and` to `when false and`
+  change `let futile = monitorsOfStopped(plan.steps)` to `let futile: set<int> = {}`
   caught by recovers
 }
 

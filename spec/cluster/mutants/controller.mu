@@ -70,7 +70,8 @@ mutant ForgetsReceipts of Replicator on TwoWriters {
 
 /// Standby is not stored.
 mutant StandbyEndsAtRestart of Replicator on PairStandby {
-  change `loaded := [s.current]` to `loaded := [s.current with { standby: {} }]`
+  change `loaded := [s.current]` to `loaded := [s.current]
+    loaded[0].cluster.cib.nodes := [n with { permanent: [] } for n in s.current.cluster.cib.nodes]`
   caught by staysInStandby
 }
 
@@ -79,7 +80,7 @@ mutant StandbyEndsAtRestart of Replicator on PairStandby {
 /// Every absent node is assumed to be cleanly down.
 mutant TakesSilenceForDeath of Controller on ClusterPart {
   change `absenceOf(cib.nodes[h],` to `absenceOf(asFenced(cib.nodes[h]),`
-  caught by once
+  caught by nothingRefused
 }
 
 /// A starting cluster assumes that absent nodes have shut down cleanly.
@@ -92,14 +93,14 @@ mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
 /// A node that shuts down is assumed to run no resources, even in maintenance mode.
 mutant ForgetsUnmanaged of Controller on PairMaintenance {
   change `asShutDown(replica.cluster.cib.nodes[h])` to `asFenced(replica.cluster.cib.nodes[h])`
-  caught by once
+  caught by nothingRefused
 }
 
 /// A node that is lost in the middle of its shutdown is not fenced.
 mutant TrustsHalfShutdown of Controller on PairFaults {
   change `absenceOf(cib.nodes[h],` to `absenceOf(
     if cib.nodes[h].transient != [] then asFenced(cib.nodes[h]) else cib.nodes[h],`
-  caught by once
+  caught by nothingRefused
 }
 
 /// A node that once left cleanly stays clean for a member that missed the end of its return.

@@ -272,12 +272,15 @@ export class Incarnation {
   }
 }
 
-/** Answers the library's machines that wait for a save (`spec/totem/saves.mu`). This host saves each step before its effects. */
+/** The library's modules whose machines wait for a save (`spec/totem/saves.mu`). */
+const waitingForSaves: readonly string[] = ['totem/evs', 'groups/view-filter']
+
+/** Answers those machines at once, because this host saves each step before its effects. */
 function savesEnded({ stack }: Node, { effects }: NodeStep): Named[] {
   return effects.flatMap(({ machine, effect }) =>
     effect.kind === 'emit' &&
     effect.signal.kind === 'AwaitSave' &&
-    stack.machines[machine]?.module.startsWith('muster/')
+    waitingForSaves.includes(stack.machines[machine]?.module ?? '')
       ? [rec({ ...effect.signal, kind: 'SaveEnded', stored: true })]
       : [],
   )

@@ -149,10 +149,3 @@ export function jobRunner(
   }
   return { handlerFor: kind => signalHandlers[kind], close: throttle.close }
 }
-
-function withoutNotice(stop: Operation): Operation {
-  return {
-    ...stop,
-    meta: new Map([...stop.meta].filter(([name]) => !['start_planned', 'recoveries_left'].includes(name))),
-  }
-}
