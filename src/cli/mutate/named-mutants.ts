@@ -12,7 +12,7 @@ import { provideExterns } from '../../spec-loader/externs/machines.ts'
 import { machinesOf, modelsOf, type Source } from '../../spec-loader/load.ts'
 
 /** After this many states the search gives way to seeded random walks. A mutant that they miss too has survived. */
-const maxStates = 2_500_000
+const maxStates = 4_000_000
 const walks = { seed: 1, runs: 20_000, depth: 500 }
 const maxRuns = 160
 
