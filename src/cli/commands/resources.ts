@@ -1,4 +1,3 @@
-import { Option } from 'commander'
 import { forAnyChange, refusingIdleTimeout, timeout } from './changes.ts'
 import { deviceActions, listProperties, resourceActions } from './configure.ts'
 import { Noun } from './noun.ts'
@@ -26,7 +25,7 @@ const force = ['--force', 'set a name or value that looks mistyped'] as const
 const status = onNode(
   refusingIdleTimeout(
     new Verb('status', 'show nodes, resources and failures', 'muster resource status --watch')
-      .addOption(new Option(...watch).conflicts('wait'))
+      .option(...watch)
       .option('--wait', 'first wait until the cluster is idle')
       .option(...timeout)
       .option(...state)

@@ -4,7 +4,7 @@ import { sleep } from '../../runtime/host/timer.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, requestTimeoutMs } from '../shared/live.ts'
-import { type ChangeOptions, codes, timeoutMsOf } from './change.ts'
+import { type ChangeOptions, codes, Misuse, timeoutMsOf } from './change.ts'
 import { fencedText, watchFencing } from './fenced.ts'
 
 interface StatusOptions extends Omit<ChangeOptions, 'dryRun'> {
@@ -13,6 +13,7 @@ interface StatusOptions extends Omit<ChangeOptions, 'dryRun'> {
 
 /** Prints the status. The exit code is 0 with quorum, 2 without, and 3 if `--wait` has timed out. */
 export async function status(node: Ask, options: StatusOptions): Promise<number> {
+  if (options.watch && options.wait) throw new Misuse('--wait does not go with --watch')
   if (options.watch) return follow(node, options)
   const timeout = timeoutMsOf(options)
   const timedOut = (error: Error): boolean => {
