@@ -148,7 +148,7 @@ function nodeRows(status: Status): (readonly [string, string | number])[] {
     ['total votes', status.totalVotes ?? 'unknown'],
     ['quorum', status.quorum ?? 'unknown'],
     ...(status.links ?? []).map(linkRow),
-    ...(status.viewGroups ?? (status.views ? [status.views] : [])).flatMap(viewRows),
+    ...(status.viewGroups ?? []).flatMap(viewRows),
     ...(status.satellites ? satelliteRows(status.satellites) : []),
   ]
 }

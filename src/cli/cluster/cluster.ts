@@ -28,7 +28,7 @@ import { viewMembers } from './view-members.ts'
 export interface ClusterOptions {
   readonly config: string
   /** A fault script. By default the faults are generated from the seed. */
-  readonly faults?: string
+  readonly faultScript?: string
   readonly seed?: number
   /** In seconds; the default for random faults is 20. */
   readonly duration?: number
@@ -139,19 +139,19 @@ interface Plan {
 }
 
 /** Reads the fault script, or generates faults from the seed. The ring recovers from a fault in about token + consensus. */
-function plan(conf: CorosyncConf, { faults, duration: seconds }: ClusterOptions, seed: number): Plan {
+function plan(conf: CorosyncConf, { faultScript, duration: seconds }: ClusterOptions, seed: number): Plan {
   const nodes = conf.nodes.map(node => node.id)
   const { token, consensus } = conf.totem
-  if (faults === undefined) {
+  if (faultScript === undefined) {
     const duration = (seconds ?? 20) * 1000
     const quiet = Math.min(duration / 2, 3 * (token + consensus) + 1000)
     return { acts: randomFaults(nodes, { seed, duration, quiet, apart: token + consensus }) }
   }
-  const script = readScript(faults)
+  const script = readScript(faultScript)
   if (script.text === undefined) return { acts: [], refused: { diagnostics: [], why: script.why } }
-  const { acts, diagnostics } = readFaults(script.text, faults, nodes)
+  const { acts, diagnostics } = readFaults(script.text, faultScript, nodes)
   if (diagnostics.length > 0)
-    return { acts, refused: { diagnostics, why: renderDiagnostics(diagnostics, faults, script.text) } }
+    return { acts, refused: { diagnostics, why: renderDiagnostics(diagnostics, faultScript, script.text) } }
   if (seconds === undefined) return { acts }
   const end = seconds * 1000
   return { acts: [...acts.filter(act => act.at < end), { at: end, kind: 'stop' }] }
@@ -192,11 +192,11 @@ function prepareFolder(wanted: string | undefined): string | { readonly wrong: s
   return folder
 }
 
-function repeatCommand({ config, faults, duration, views, cib }: ClusterOptions, seed: number): string {
+function repeatCommand({ config, faultScript, duration, views, cib }: ClusterOptions, seed: number): string {
   const more = [
     cib === undefined ? '' : ` --cib ${shellWord(cib)}`,
     views === undefined ? '' : ` --views ${shellWord(views)}`,
-    faults === undefined ? '' : ` --fault-script ${shellWord(faults)}`,
+    faultScript === undefined ? '' : ` --fault-script ${shellWord(faultScript)}`,
     duration === undefined ? '' : ` --duration ${duration}`,
   ]
   return `muster cluster --config ${shellWord(config)} --seed ${seed}${more.join('')}`
@@ -207,7 +207,7 @@ function printResult(result: ClusterResult & { readonly kind: 'ran' }): string {
   const nodes = ran.statuses.map(
     one =>
       `  node ${one.node}: ${one.phase}, ring ${one.ring ?? 'none'} with ${one.members?.join(' ') ?? 'no members'}, ` +
-      `${one.quorate ? 'quorate' : 'not quorate'}, process start ${one.incarnation + 1}\n${one.views ? viewLine(one.views) : ''}`,
+      `${one.quorate ? 'quorate' : 'not quorate'}, process start ${one.incarnation + 1}\n${(one.viewGroups ?? []).map(viewLine).join('')}`,
   )
   const faults = result.faults.length > 0 ? printFaults(result.faults).replace(/^/gm, '  ').trimEnd() : '  none'
   return [

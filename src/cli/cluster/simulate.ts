@@ -11,7 +11,7 @@ import { type CampaignData, campaignOf } from './campaign.ts'
 import type { ClusterOptions } from './cluster.ts'
 import { superviseCampaign } from './supervised-campaign.ts'
 
-interface SimulateOptions extends Partial<Omit<ClusterOptions, 'faults' | 'directory' | 'views'>> {
+interface SimulateOptions extends Partial<Omit<ClusterOptions, 'faultScript' | 'directory' | 'views'>> {
   readonly runs?: number
   readonly mutant?: string
   readonly faultyScheduler?: boolean

@@ -130,8 +130,8 @@ export const cluster: Verb = new Verb(
   .option('--views <group>', 'add this group with views, and run one member process per node')
   .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
   .option(...json)
-  .action(async ({ faultScript, ...options }, verb) => {
+  .action(async (options, verb) => {
     // As a required option, it would hide the error for a stray operand.
     if (options.config === undefined) verb.error("error: required option '--config <file>' not specified")
-    return setExitCode((await import('../cluster/cluster.ts')).run({ ...options, faults: faultScript }))
+    return setExitCode((await import('../cluster/cluster.ts')).run(options))
   })

@@ -13,7 +13,7 @@ import type { NodeOptions } from './options.ts'
 interface BoothServiceOptions {
   readonly self: NodeId
   readonly key: Uint8Array | undefined
-  /** The value of `--cib`, or its default. */
+  /** The value of `--ticket-command` or `--site-state`, or the default command. */
   readonly command: string | undefined
   readonly folder: string
 }

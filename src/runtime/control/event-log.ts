@@ -5,7 +5,7 @@ import type { TracesStatus } from '../../trace/rechecks.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { describeViewEvent, type ViewEvent } from '../groups/view-names.ts'
-import { groupOfKey, type ViewStatus, viewStatus, viewStatuses } from '../groups/view-status.ts'
+import { groupOfKey, type ViewStatus, viewStatuses } from '../groups/view-status.ts'
 import type { Severity } from '../host/log.ts'
 import { ringName } from '../ring/ring-name.ts'
 import type { LinkStatus } from '../ring/udp.ts'
@@ -27,8 +27,6 @@ export interface Status {
   readonly expectedVotes?: number
   readonly quorum?: number
   readonly totalVotes?: number
-  /** The group of the last `--views`. */
-  readonly views?: ViewStatus
   /** All groups with views in which the node takes part at present. Absent if there is none. */
   readonly viewGroups?: readonly ViewStatus[]
   /** The parent of each satellite, or `null`. Absent if there are no satellites. */
@@ -164,13 +162,12 @@ export function createEventLogger(
       }
     },
     status: state => {
-      const [views, viewGroups] = [viewStatus(node, state), viewStatuses(node, state)]
+      const viewGroups = viewStatuses(node, state)
       const phase = node.stack.machines.map((_, i) => state[i]?.phase).find(one => one !== undefined)
       return {
         ...(phase !== undefined && { phase }),
         ...(regular && { ring: ringName(regular.ring), members: [...regular.members] }),
         ...(regular && currentVotes(node, state)),
-        ...(views && { views }),
         ...(viewGroups.length > 0 && { viewGroups }),
       }
     },

@@ -9,7 +9,7 @@ import { createEventLogger } from '../control/event-log.ts'
 import { clusterOf } from '../testing/cluster.ts'
 import { shipped } from '../testing/specs.ts'
 import { signalDispatcher } from './listeners.ts'
-import { type ViewStatus, viewStatus } from './view-status.ts'
+import { type ViewStatus, viewStatuses } from './view-status.ts'
 
 const { corosync } = await shipped()
 const join = rec({ kind: 'ViewJoin', client: 7, group: 'db', view: null, opens: false })
@@ -38,7 +38,7 @@ function cluster(ids: readonly NodeId[]) {
   return {
     sim,
     lines: (id: NodeId) => of(id).lines.splice(0),
-    views: (id: NodeId) => viewStatus(of(id).node, sim.state(id)),
+    views: (id: NodeId) => viewStatuses(of(id).node, sim.state(id))[0],
   }
 }
 
@@ -84,7 +84,7 @@ test('a status shows the group, and which nodes have reported state', () => {
       { node: 2, standing: 'clean' },
     ],
   }
-  const shown = printStatus({ node: 1, incarnation: 0, uptime: 0, counters: {}, views })
+  const shown = printStatus({ node: 1, incarnation: 0, uptime: 0, counters: {}, viewGroups: [views] })
   expect(shown.split('\n').slice(8, -1)).toEqual([
     'group with views  db',
     'group state       exchanging',

@@ -48,11 +48,6 @@ export function viewStatuses(node: Node, state: NodeState): ViewStatus[] {
   )
 }
 
-/** The status of the first group, if the node has one. */
-export function viewStatus(node: Node, state: NodeState): ViewStatus | undefined {
-  return firstGroup(node) === null ? undefined : viewStatuses(node, state)[0]
-}
-
 function statusOf(group: string, filter: Filter, self: NodeId, members: readonly NodeId[]): ViewStatus {
   const { stage, standing, view, exchange } = filter
   const reports = [...exchange.reports].map(([node, report]) => ({

@@ -5,7 +5,7 @@ import { initialState, nodeStep } from '../../core/stack.ts'
 import { rec, setOf, type Value } from '../../core/value.ts'
 import { configureNode } from '../control/configure.ts'
 import { shipped } from '../testing/specs.ts'
-import { viewStatus, viewStatuses } from './view-status.ts'
+import { viewStatuses } from './view-status.ts'
 
 const { machineOf } = await shipped()
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec
@@ -50,7 +50,7 @@ function service(underWay = 10_000, group: string | null = 'g') {
     echo,
     install,
     sent,
-    status: () => viewStatus(node, state),
+    status: () => viewStatuses(node, state)[0],
     groups: () => viewStatuses(node, state).map(one => one.group),
   }
 }
