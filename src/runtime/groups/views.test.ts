@@ -5,7 +5,7 @@ import { initialState, nodeStep } from '../../core/stack.ts'
 import { rec, setOf, type Value } from '../../core/value.ts'
 import { configureNode } from '../control/configure.ts'
 import { shipped } from '../testing/specs.ts'
-import { viewStatus, viewStatuses } from './view-status.ts'
+import { viewStatuses } from './view-status.ts'
 
 const { machineOf } = await shipped()
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec
@@ -15,7 +15,7 @@ type Any = Named & Record<string, any>
 function service(underWay = 10_000, group: string | null = 'g') {
   const made = configureNode({ name: 'Views', machines: [machineOf('Views'), machineOf('ViewFilter')] }, 1, {
     Views: { group, underWay, opens: true },
-    ViewFilter: { enabled: group !== null, opens: true, participants: null, present: false, uniqueQuorum: true },
+    ViewFilter: { enabled: group !== null, awaitsSaves: false, participants: null, present: false, uniqueQuorum: true },
   })
   if ('refused' in made) throw new Error(made.refused.join())
   const { node } = made
@@ -50,7 +50,7 @@ function service(underWay = 10_000, group: string | null = 'g') {
     echo,
     install,
     sent,
-    status: () => viewStatus(node, state),
+    status: () => viewStatuses(node, state)[0],
     groups: () => viewStatuses(node, state).map(one => one.group),
   }
 }

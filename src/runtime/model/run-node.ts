@@ -11,6 +11,7 @@ import { random } from '../../core/random.ts'
 import { awaits, type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import { projectRoot } from '../../spec-loader/project.ts'
+import { withCurrentViews } from '../earlier/views.ts'
 import { createHost, type Host } from '../host/host.ts'
 import { type Ports, witnessed } from '../host/ports.ts'
 import { emits, signalOf } from '../host/signals.ts'
@@ -271,12 +272,15 @@ export class Incarnation {
   }
 }
 
-/** Answers the library's machines that wait for a save (`spec/totem/saves.mu`). This host saves each step before its effects. */
+/** The library's modules whose machines wait for a save (`spec/totem/saves.mu`). */
+const waitingForSaves: readonly string[] = ['totem/evs', 'groups/view-filter']
+
+/** Answers those machines at once, because this host saves each step before its effects. */
 function savesEnded({ stack }: Node, { effects }: NodeStep): Named[] {
   return effects.flatMap(({ machine, effect }) =>
     effect.kind === 'emit' &&
     effect.signal.kind === 'AwaitSave' &&
-    stack.machines[machine]?.module.startsWith('muster/')
+    waitingForSaves.includes(stack.machines[machine]?.module ?? '')
       ? [rec({ ...effect.signal, kind: 'SaveEnded', stored: true })]
       : [],
   )
@@ -292,7 +296,7 @@ function openDurable(folder: string, { stack, self }: Node, migrate: Migrate = k
   )
   return openStore(folder, stack, self, {
     adapt: stored => {
-      const kept = migrate(stored)
+      const kept = migrate(withCurrentViews(stored))
       const lost = Object.entries(kept)
         .flatMap(([machine, fields]) => Object.keys(fields).map(field => `${machine}.${field}`))
         .find(field => !durable.includes(field))
