@@ -376,8 +376,8 @@ export function isIdle(work: SchedulerState, steps: SortedMap<number, Step>, t: 
  * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
  *
- * A migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
- * promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
+ * A migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a promoted
+ * role, although the scheduler sees no conflict with an unpromoted instance.
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2

@@ -81,7 +81,7 @@ model PairFourFaults of PairFaults {
     operator LoseToken(node in { 1 }) at room <= 1
     faults <= 4
   }
-  expect holds, distinct 4_360_049
+  expect holds, distinct 7_611_856
 }
 
 /// Three nodes undergo any two faults and commands.
@@ -105,7 +105,7 @@ model ClusterFaults of ClusterGuarantees {
 /// Three nodes undergo any three.
 model ClusterThreeFaults of ClusterFaults {
   world { faults <= 3 }
-  expect holds, distinct 2_375_395
+  expect holds, distinct 5_268_194
 }
 
 /// A lost token forms the ring again at any moment of a move, and a message may be delivered in the transitional configuration.

@@ -154,7 +154,7 @@ model DrbdLinkCut {
   monitors ActiveOnce, NoOutdatedPrimary, SoundPlans
   begins runs: 1.Trials.promoted and forall n in members: n.up and n.idle
   sometimes writes: NoOutdatedPrimary.writers != {}
-  expect holds, distinct 3_771
+  expect holds, distinct 3_732
 }
 
 /// A node also loses its power, and boots again.

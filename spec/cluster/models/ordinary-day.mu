@@ -303,5 +303,5 @@ model DryRuns of ClusterGuarantees {
   always allAsPredicted:
     (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
   sometimes predicts: DryRunHolds.outstanding != {}
-  expect holds, distinct 8_878
+  expect holds, distinct 13_207
 }

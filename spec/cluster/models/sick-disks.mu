@@ -83,7 +83,7 @@ model TwoDisksFail of SickDiskRules {
   expect holds, distinct 1_477
 }
 
-/// The writer's ring ends while its edit is under way, and the next one has too few disks for it.
+/// The writer's ring ends while its edit is in flight, and the next one has too few disks for it.
 model RepeatedEditFails of SickDiskRules {
   nodes members { AnyDisk { hangsAt: { 2, 3 } } }
   world {

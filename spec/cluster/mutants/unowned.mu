@@ -1,7 +1,7 @@
 /// Faults in the dependence on not owning a ticket.
 
 use cluster/controller: Controller
-use cluster/models/opposite-role: OppositeRole, OppositeRoleMigrates
+use cluster/models/opposite-role: OppositeRoleMigrates
 use cluster/models/unowned: NotOwning
 
 /// A restarted daemon starts the replica before it has found the service active.
@@ -16,13 +16,13 @@ mutant HandoverStalls of Controller on NotOwning {
   caught by followsTicket
 }
 
-/// The replica starts while an unpromoted instance is stopping.
-mutant ReplicaBesideStop of Controller on OppositeRole {
+/// The replica waits for no stop of its opposite.
+mutant ReplicaBesideStop of Controller on OppositeRoleMigrates {
   change `then probes + stops` to `then probes`
   caught by nothingRefused
 }
 
-/// The replica migrates at that time.
+/// The replica migrates while an instance is stopping.
 mutant MigrationBesideStop of Controller on OppositeRoleMigrates {
   change `{ taskStart, taskPromote, taskMigrateTo }` to `{ taskStart, taskPromote }`
   caught by nothingRefused

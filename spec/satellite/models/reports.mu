@@ -9,6 +9,6 @@ model RemoteNoted of RemoteRules {
   begins runs: true
   always storedByAll:
     forall s in satellite:
-      s.RemoteExecutor.own == emptyHistory or forall m in members: get(m.Controller.seen, s.id) != None
-  expect holds, distinct 9_219
+      s.RemoteExecutor.own == emptyHistory or forall m in members: get(m.Controller.seen, s.id) ?? 0 > 0
+  expect holds, distinct 19_319
 }

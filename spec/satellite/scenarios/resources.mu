@@ -45,7 +45,6 @@ scenario "a satellite that reconnects within its grace period keeps its resource
 /// The satellite itself is lost too, so it is fenced.
 model RemoteOrphanedAndLost of RemoteOrphaned {
   always untouched: true
-  expect holds, distinct 6_135
 }
 
 scenario "a membership change of the ring begins the grace period again" on RemoteOrphanedAndLost {

@@ -18,7 +18,7 @@ const join = rec({ kind: 'ViewJoin', client: 7, group: 'db', view: null, opens: 
 function cluster(ids: readonly NodeId[]) {
   const nodes = clusterOf(corosync, ids, {
     Views: { group: 'db', underWay: 10_000 },
-    ViewFilter: { enabled: true, participants: null, present: false, uniqueQuorum: true },
+    ViewFilter: { enabled: true, awaitsSaves: false, participants: null, present: false, uniqueQuorum: true },
   })
   const told = new Map(
     nodes.map(node => {

@@ -12,6 +12,7 @@ import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep, type Stack } from '../../core/stack.ts'
 import { mapOf, rec, setOf, type Value } from '../../core/value.ts'
+import { provideExterns } from '../../spec-loader/externs/machines.ts'
 import { configureNode } from '../control/configure.ts'
 import { clusterOf, type Member } from './cluster.ts'
 import { membersFor } from './nodelist.ts'
@@ -23,6 +24,7 @@ const stack: Stack = {
   name: 'Alone',
   machines: [Controller, CibStore, Replicator, Leases, FenceScheduler, Executor] as unknown as AnyMachine[],
 }
+stack.machines.forEach(provideExterns)
 const nodeWith = (initial: Cluster) => (configureNode(stack, 1, { Controller: { initial } }) as { node: Node }).node
 
 /** The controller of node 1, on a ring with node 2, which the test simulates. */
@@ -103,11 +105,11 @@ test('a node unfences itself before it runs anything, once, and stays online', (
     clusterIn(cib(device(meta({ provides: 'unfencing' })) + trial('web'))),
   )
   work()
-  sendSignal('FencingOver', { node: 1, action: 'on', done: false })
+  sendSignal('FencingOver', { node: 1, action: 'on', done: false, succeeded: setOf([]) })
   other('Unfenced', { node: 2, done: true })
   work()
   expect(all('Run').filter(one => (one as RunAgent).job.name === 'web')).toEqual([])
-  sendSignal('FencingOver', { node: 1, action: 'on', done: true })
+  sendSignal('FencingOver', { node: 1, action: 'on', done: true, succeeded: setOf([]) })
   work()
   expect(status()).toMatchObject({ settled: true, nodes: [{ is: 'online' }, { is: 'online' }] })
   form(1, 2)

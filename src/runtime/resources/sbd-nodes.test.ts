@@ -19,10 +19,11 @@ test('the last announcement of a node outlasts its loss and a restart, until it 
     return nodes.agreed().items
   }
   expect(knownAfter([1, 2, 3], [1, 2])).toEqual([1, 2])
-  expect(knownAfter([1], [1])).toEqual([1, 2])
-  // Node 3 has seen node 2 without sbd. Without a list it would be of release 0.2.0.
+  expect(knownAfter([1], [1], { 1: '1,2' })).toEqual([1, 2])
+  // Node 3 has seen node 2 without sbd. A member without a list vouches for no absent node.
   expect(knownAfter([1, 3], [1, 3], { 1: '1,2,3', 3: '1,3' })).toEqual([1, 3])
-  expect(knownAfter([1, 3], [1, 3], { 1: '1,2,3' })).toEqual([1, 2, 3])
+  expect(knownAfter([1, 3], [1, 3], { 1: '1,2,3' })).toEqual([1, 3])
+  expect(knownAfter([1, 3], [1, 3], { 1: '1,2,3', 3: '1,2,3' })).toEqual([1, 2, 3])
   expect(knownAfter([1, 2, 3], [1])).toEqual([1])
   writeFileSync(`${folder}/sbd-nodes.json`, '{')
   expect(knownAfter([2], [])).toEqual([])
