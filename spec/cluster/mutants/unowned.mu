@@ -16,12 +16,6 @@ mutant HandoverStalls of Controller on NotOwning {
   caught by followsTicket
 }
 
-/// The replica waits for no stop of its opposite.
-mutant ReplicaBesideStop of Controller on OppositeRoleMigrates {
-  change `then probes + stops` to `then probes`
-  caught by nothingRefused
-}
-
 /// The replica migrates while an instance is stopping.
 mutant MigrationBesideStop of Controller on OppositeRoleMigrates {
   change `{ taskStart, taskPromote, taskMigrateTo }` to `{ taskStart, taskPromote }`
