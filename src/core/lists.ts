@@ -24,11 +24,21 @@ function joinedBy(conjunction: string, items: readonly (number | string)[]): str
 }
 
 /** The form of a noun for this count. */
-export function plural(count: number, one: string, many = `${one}s`): string {
-  return count === 1 ? one : many
+export function plural(n: number, one: string, many = `${one}s`): string {
+  return n === 1 ? one : many
 }
 
 /** `1 node`, `2 nodes`. */
-export function counted(count: number, one: string, many?: string): string {
-  return `${count} ${plural(count, one, many)}`
+export function counted(n: number, one: string, many?: string): string {
+  return `${n} ${plural(n, one, many)}`
+}
+
+/** `1,200`. */
+export function count(n: number): string {
+  return String(n).replace(/\B(?=(\d{3})+$)/g, ',') // toLocaleString loads tables for 15 ms
+}
+
+/** `1 state`, `1,200 states`. */
+export function countOf(n: number, one: string, many?: string): string {
+  return `${count(n)} ${plural(n, one, many)}`
 }

@@ -1,12 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
-import { lossyTextIn } from '../formats/input/text.ts'
 import { checkParsed, elaborated } from '../lang/check-parsed.ts'
 import type { SourceTree } from '../lang/elaborate/context.ts'
 import { isLibrary, libraryFiles } from '../lang/library.ts'
 import type { TProgram } from '../lang/typed.ts'
-import { closure, parsedSource, type Source, withLibrary } from '../spec-loader/load.ts'
+import { closure, parsedSource, readProjectFile, type Source, withLibrary } from '../spec-loader/load.ts'
 import { isSpecFile, packageRoot } from '../spec-loader/project.ts'
 
 /** Files that are checked together, as they stand in the editor. */
@@ -69,7 +68,7 @@ function sourcesIn(folder: string, recursive: boolean, buffers: Buffers): Source
 /** A file may be gone by the time it is read. */
 function savedText(file: string): string | undefined {
   try {
-    return lossyTextIn(readFileSync(file))
+    return readProjectFile(file)
   } catch {
     return undefined
   }

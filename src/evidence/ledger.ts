@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { isMatching, P } from 'ts-pattern'
-import { readText } from '../formats/input/files.ts'
+import { readProjectFile } from '../spec-loader/load.ts'
 
 /** One mutant of a recorded draw. */
 export interface DrawnMutant {
@@ -119,7 +119,7 @@ export function parseLedger(text: string): Ledger | string {
 export function readLedger(file: string): Ledger | string {
   if (!existsSync(file)) return empty
   try {
-    return parseLedger(readText(file))
+    return parseLedger(readProjectFile(file))
   } catch (error) {
     return (error as Error).message
   }

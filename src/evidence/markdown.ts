@@ -1,5 +1,6 @@
 import { match } from 'ts-pattern'
-import { count, countOf } from '../report/check-text.ts'
+import { countOf } from '../core/lists.ts'
+import { count } from '../report/check-text.ts'
 import type { Extent, Row } from './rows.ts'
 
 const quoted = (all: readonly string[]): string => all.map(one => `\`${one.replaceAll('`', "'")}\``).join(', ')

@@ -1,5 +1,5 @@
 import { departuresOf } from '../core/deployed.ts'
-import { counted, listed, plural } from '../core/lists.ts'
+import { count, counted, listed } from '../core/lists.ts'
 import type { Node } from '../core/stack.ts'
 import type { Growth } from '../explore/results/growth.ts'
 import type { Finding, Report, Undecided } from '../explore/results/report.ts'
@@ -112,13 +112,4 @@ export function wrapped(text: string, indent: number): string[] {
   return [...lines, line]
 }
 
-export { listed }
-
-/** `1 state`, `1,200 states`. */
-export function countOf(n: number, one: string, many?: string): string {
-  return `${count(n)} ${plural(n, one, many)}`
-}
-
-export function count(n: number): string {
-  return String(n).replace(/\B(?=(\d{3})+$)/g, ',') // toLocaleString loads tables for 15 ms
-}
+export { count, listed }

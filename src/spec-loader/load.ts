@@ -50,12 +50,17 @@ export function readSources(folder: string, label = labelOf(folder), prefix = ''
     .map(name => sourceOf(`${folder}/${name}`, prefix + name.slice(0, -'.mu'.length), `${label}/${name}`))
 }
 
+/** The text of a spec, or of a file beside the specs. Throws with the file's name if it cannot be read or decoded. */
+export function readProjectFile(file: string): string {
+  return readNamedText(file)
+}
+
 const sourcesRead = new Map<string, Source>()
 
 /** Returns the same object while the text is unchanged, because parse results are cached by its identity. */
 function sourceOf(absolute: string, module: string, file: string): Source {
   const id = `${absolute}\n${file}`
-  const [text, before] = [readNamedText(absolute), sourcesRead.get(id)]
+  const [text, before] = [readProjectFile(absolute), sourcesRead.get(id)]
   if (before?.text === text) return before
   const one = { module, file, text }
   sourcesRead.set(id, one)

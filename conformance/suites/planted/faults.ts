@@ -83,8 +83,8 @@ const storage: Faults = {
 
 const transports: Faults = {
   datagrams_delivered_twice: {
-    file: 'ring/udp.ts',
-    edits: { 'options.deliver(accepted.from, accepted.message)': 'for (const _ of [1, 2]) $&' },
+    file: 'ring/delivery.ts',
+    edits: { 'options.deliver(arrival.from, arrival.message)': 'for (const _ of [1, 2]) $&' },
     workload: 'ring',
     shows: { figure: 'duplicated' },
   },

@@ -1,6 +1,6 @@
-import { plural } from '../../core/lists.ts'
+import { countOf, plural } from '../../core/lists.ts'
 import { ink as terminal } from '../../explore-runner/explore-models.ts'
-import { type Colours, countOf, wrapped } from '../../report/check-text.ts'
+import { type Colours, wrapped } from '../../report/check-text.ts'
 import { assumptionText, guessedRoles } from './assumptions.ts'
 import type { CibCheck, Explored } from './check.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'

@@ -1,4 +1,4 @@
-import { countOf } from '../../report/check-text.ts'
+import { countOf } from '../../core/lists.ts'
 import { type Fault, faultText } from '../fault.ts'
 import type { Violation } from './property-checker.ts'
 
