@@ -18,7 +18,7 @@ mutant ReplaysBackwards of Parent on OnAnyConnection {
 
 /// A message that a satellite sends again is delivered again.
 mutant DeliversResent of Parent on OnAnyConnection {
-  change `numbered.number == k.deliveredUpTo + 1 or` to `numbered.number <= k.deliveredUpTo + 1 or`
+  change `numbered.number == k.deliveredUpTo + 1` to `numbered.number <= k.deliveredUpTo + 1`
   change `isDuplicate(get(delivered, satellite), messageId, payload)` to `false`
   caught by once
 }
