@@ -1,5 +1,6 @@
-import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { readNamedText } from '../formats/input/files.ts'
 import { format } from '../lang/format.ts'
 import { parse } from '../lang/parse.ts'
 import { projectRoot, readSources, specFolder } from '../spec-loader/load.ts'
@@ -22,7 +23,7 @@ export async function run(targets: readonly string[], options: { readonly check?
 
 function formatFile(file: string, options: { readonly check?: boolean }): 'same' | 'differs' | 'broken' {
   try {
-    const text = readFileSync(file, 'utf8')
+    const text = readNamedText(file)
     const { tree, diagnostics } = parse(text, file)
     if (!tree) {
       process.stderr.write(print(diagnostics, new Map([[file, text]])))

@@ -14,8 +14,8 @@ use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
 use cluster/models/combined-faults: StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow, PairRejoins,
   ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown, ClusterOneFencer,
   PairFailingNotify
-use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion, FailsBeforeStop,
-  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, DemotedAfterRecovery, StartedByHand,
+use cluster/models/ordinary-day: UnfencingInCycle, ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion,
+  FailsBeforeStop, FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, DemotedAfterRecovery, StartedByHand,
   StartedByHandAfterCleanup
 use cluster/models/remote: RemoteDiesLeaving
 use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
@@ -399,4 +399,10 @@ mutant RevivesFailureOnDemotion of Controller on DemotedAfterRecovery {
     where o.isLastFailure and h.name == job.name and job.task == "demote"] + h.entries }
     for h in withAgentResult(before, job, ending, isStartFailureFatal()).histories] }`
   caught by recoveredOnce
+}
+
+/// A partial transition is replaced as soon as only its fencing is in progress.
+mutant NotifiesForEver of Controller on UnfencingInCycle {
+  change `onlyNotified := plan.notifiesOnce` to ``
+  caught by makesProgress
 }

@@ -1,8 +1,7 @@
 /// Faults of the planner that models with combined features catch.
 
 use cluster/controller: Controller
-use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27,
-  Pairwise30
+use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise27, Pairwise30
 use cluster/models/pairwise/generated/part2: Pairwise36, Pairwise44, Pairwise45
 use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise75, Pairwise78, Pairwise79, Pairwise81, Pairwise86
 use cluster/models/cleared-failure: ClearedBeforeStop
@@ -42,12 +41,6 @@ mutant OppositeIgnoresReprobes of Controller on Pairwise6 {
 mutant ReprobeEndsStandby of Controller on Pairwise45 {
   change `withReprobesAsStops(cib)` to ``
   caught by comesToRest
-}
-
-/// A partial transition is replaced as soon as only its fencing is in progress.
-mutant NotifiesForEver of Controller on Pairwise23 {
-  change `onlyNotified := plan.notifiesOnce` to ``
-  caught by makesProgress
 }
 
 /// The end of a migration with a reload due aborts the transition, although a dependent resource has yet to migrate.

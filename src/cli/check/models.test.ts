@@ -46,6 +46,7 @@ const quick = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
 /** These take from several seconds to over a minute each, and are tried nightly. */
 const slow = [
   'KeepsLists',
+  'NotifiesForEver',
   ...all.filter(one => one.models.some(({ world }) => world.oneOrder)).map(one => one.name),
   'NotesBeforeItLooks',
   'MessageStopsResend',

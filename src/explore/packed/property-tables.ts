@@ -143,7 +143,7 @@ export class PropertyTables {
   #countProjections(evaluator: PropertyEvaluator, at: number): number {
     const { n, monitorAt, world, monitors, locals, rounds } = this.#parts
     if (at === monitorAt) return monitors.size
-    if (at >= n) return Math.max(0, ...world.shapes) + 1
+    if (at >= n) return world.shapes.reduce((most, one) => Math.max(most, one), 0) + 1
     // In a round of a world of views, a node passes through many local states that no global state contains.
     if (rounds) return 2 * evaluator.sights(at)
     let count = 0
