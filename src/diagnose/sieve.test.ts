@@ -157,3 +157,13 @@ test('of many files the latest events stay, and the others are counted', () => {
     ['dropped', 1_999, 2_000],
   ])
 })
+
+test('a log that cannot be read to its end is reported, also if it has lines of corosync', async () => {
+  async function* pieces() {
+    yield readFileSync(path.join(examples, 'incidents/power-loss/op1-corosync.log'))
+    throw new Error('unexpected end of file')
+  }
+  const notes = []
+  await survey({ file: 'cut.log.gz', pieces }, note => notes.push(note))
+  expect(notes).toEqual([expect.stringMatching(/^cut.log.gz: it cannot be read beyond line [1-9]\d*: unexpected end/)])
+})

@@ -75,8 +75,7 @@ export async function survey(text: LogText, note?: (text: string) => void, idle?
         reached = line.number
       }
   } catch (error) {
-    // If the file has corosync lines, the log checker reports the error.
-    if (hosts.size === 0) unread.push(`it cannot be read beyond line ${reached}: ${(error as Error).message}`)
+    unread.push(`it cannot be read beyond line ${reached}: ${(error as Error).message}`)
   }
   const forwards = reader.all()
   const facts = forwards.newestFirst ? await factsFromEnd(text, unread).then(all => all ?? forwards) : forwards

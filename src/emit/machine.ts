@@ -217,8 +217,8 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
       ...(field.deployed ? ['deployed: true'] : []),
     ]),
   )
-  const defaults = machine.config.flatMap(({ name, initial }) =>
-    initial ? [[`${property(name)}: `, thunk(initial)] as Doc] : [],
+  const defaults = machine.config.flatMap(({ name, initial, deployed: value = initial }) =>
+    value ? [[`${property(name)}: `, thunk(value)] as Doc] : [],
   )
   const requires = machine.requires.map(one =>
     record([['holds: ', thunk(one.condition)], `reason: ${quoted(one.reason)}`]),

@@ -1,7 +1,7 @@
 import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
 import { belongsTo, type Checkpoint, machinesIn } from '../explore/results/checkpoint.ts'
-import type { TGroup, TModel, TProgram } from '../lang/typed.ts'
+import type { TModel, TProgram } from '../lang/typed.ts'
 import { earlierRelease } from '../spec-loader/earlier.ts'
 import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../spec-loader/load.ts'
 
@@ -33,14 +33,5 @@ export async function earlierModel(checkpoint: Checkpoint, today: Explorable): P
 
 /** Up to 0.7.0, a model without `deployed settings` had the default in front of each `deployed` value. */
 function withFormerDefaults(explorable: Explorable): Explorable {
-  const former = (group: TGroup): TGroup => {
-    const configs = group.stack.machines.map(({ name, config }) => {
-      const defaults = config.flatMap(({ name, deployed }) =>
-        deployed?.formerDefault ? [{ name, value: deployed.formerDefault }] : [],
-      )
-      return [name, [...defaults, ...(group.configs.get(name) ?? [])]] as const
-    })
-    return { ...group, configs: new Map(configs) }
-  }
-  return { ...explorable, models: explorable.models.map(model => ({ ...model, groups: model.groups.map(former) })) }
+  return { ...explorable, models: explorable.models.map(model => ({ ...model, hasFormerDefaults: true })) }
 }

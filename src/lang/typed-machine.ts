@@ -300,8 +300,8 @@ export interface TField {
   readonly span: Span
   /** A setting without a default is required. */
   readonly initial?: TExpr
-  /** `initial` is the value that real nodes have. Only checkpoints up to 0.7.0 were searched with a default in front of it. */
-  readonly deployed?: { readonly formerDefault: TExpr | undefined }
+  /** The value that real nodes have. It takes the place of `initial`. */
+  readonly deployed?: TExpr
 }
 
 export interface TStateField extends TField {

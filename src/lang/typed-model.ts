@@ -14,6 +14,10 @@ export interface TModel {
   readonly doc: readonly string[]
   /** Node ids are given out from 1, in the order of these groups. */
   readonly groups: readonly TGroup[]
+  /** `deployed settings`. It changes no search, but the fingerprints in stored checkpoints include it. */
+  readonly isDeployed?: true
+  /** The model continues a search of 0.7.0, in which a setting had the default in front of its `deployed` value. */
+  readonly hasFormerDefaults?: true
   readonly world: TWorld
   readonly monitors: readonly TMachine[]
   readonly properties: readonly TModelProperty[]

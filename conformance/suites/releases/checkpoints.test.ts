@@ -31,3 +31,26 @@ test.each(['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', '0.5.0', '0.6.0', '0.7.
     expect(await resume(name)).toMatchObject({ verdict: 'holds', distinct: 5041, generated: 17_495, depth: 15 })
   },
 )
+
+test.each([
+  ['M', ['Box.big']],
+  ['Stated', undefined],
+  ['Named', ['Box.big']],
+])(
+  'a search of 0.7.0 with a `deployed` setting resumes with the value that %s had then',
+  async (model, notDeployed) => {
+    const saved = path.join(folder, `deployed-${model}.checkpoint`)
+    const { stdout, stderr } = await muster(
+      'check',
+      model,
+      '--spec',
+      path.join(folder, 'deployed'),
+      '--json',
+      '--resume',
+      saved,
+    )
+    const [result] = JSON.parse(stdout || '{"models":[]}').models
+    expect(result, stderr).toMatchObject({ verdict: 'holds', distinct: 45 })
+    expect(result.notDeployed).toEqual(notDeployed)
+  },
+)

@@ -4,10 +4,21 @@ import { awaits, type Node } from '../../core/stack.ts'
 import { type List, rec, type Value } from '../../core/value.ts'
 import { type StateRead, stateReadBy } from '../../lang/forms.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
+import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { partsOf, partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import { losesWithinQueues } from '../../lang/reads-state.ts'
 import { isTotal } from '../../lang/total.ts'
-import type { TExpr, TFn, TModel, TOperator, TProgram, TProperty, TScheduled, TWorld } from '../../lang/typed.ts'
+import type {
+  TExpr,
+  TFn,
+  TMachine,
+  TModel,
+  TOperator,
+  TProgram,
+  TProperty,
+  TScheduled,
+  TWorld,
+} from '../../lang/typed.ts'
 import { renumbered } from '../tables/packing.ts'
 import { antecedentsOf } from './antecedents.ts'
 import type { ClosedAct, ClosedModel, ClosedProperty, FieldRead, Reads, View } from './closed.ts'
@@ -26,11 +37,14 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
     [...Array(group.count).keys()].map(i => {
       const self = group.first + i
       const machines = group.stack.machines.map(one => machineOf(one.name))
-      const contexts = machines.map(machine => {
+      const contexts = machines.map((machine, at) => {
         const given: Record<string, unknown> = {}
         for (const { name, value } of group.configs.get(machine.name) ?? [])
           given[name] = evaluate(value, configuring(program, ids), model.file)
-        const made = machine.configure(self, given)
+        const { configure } = model.hasFormerDefaults
+          ? withFormerDefaults(group.stack.machines[at] as TMachine, program)
+          : machine
+        const made = configure(self, given)
         if ('refused' in made) refused.push(...made.refused.map(why => `node ${self}, ${machine.name}: ${why}`))
         return { self, config: 'config' in made ? made.config : {} }
       })
@@ -296,4 +310,11 @@ function ownPart(expr: TExpr): (FieldRead & { readonly own: string }) | undefine
   if (base.kind !== 'viewField' || base.base.kind !== 'local') return undefined
   if (key.kind !== 'viewId' || key.base.kind !== 'local' || key.base.slot !== base.base.slot) return undefined
   return { machine: base.machine, name: base.name, own: expr.name }
+}
+
+function withFormerDefaults(machine: TMachine, program: TProgram): AnyMachine {
+  const config = machine.config.map(({ deployed, ...field }) =>
+    field.initial || !deployed ? field : { ...field, deployed },
+  )
+  return interpretMachine({ ...machine, config }, program)
 }

@@ -1,8 +1,11 @@
 import { key } from '../../core/value.ts'
 import type { TExpr, TMachine, TModel, TProgram } from '../../lang/typed.ts'
 
-/** Locations, comments and the expected result do not affect a search. Any other field does, including one that is added later. */
-const irrelevant: ReadonlySet<string> = new Set(['span', 'file', 'module', 'doc', 'expect'])
+/**
+ * Locations, comments and the expected result do not affect a search, and a checkpoint compares the settings by their values. Any other
+ * field counts, including one that is added later. A change of the typed tree thus refuses the checkpoints of earlier releases.
+ */
+const irrelevant: ReadonlySet<string> = new Set(['span', 'file', 'module', 'doc', 'expect', 'hasFormerDefaults'])
 
 /** A machine's `hash` covers its text, but not which declaration each imported name means. Its `tree` does. */
 export type MachinesBy = 'hash' | 'tree'

@@ -183,7 +183,7 @@ function fieldOf(scope: Scope, field: FieldDecl, state: boolean): TField {
       doc: field.doc,
       span: field.span,
       ...(initial && { initial }),
-      ...(deployed && { initial: deployed, deployed: { formerDefault: initial } }),
+      ...(deployed && { deployed }),
     },
     field.name,
   )
@@ -370,7 +370,7 @@ function refuseState(scope: Scope, fields: readonly TField[]): void {
       if ((kind === 'field' || kind === 'phase' || kind === 'armed') && 'span' in part) return true
       return Object.entries(part).some(([name, value]) => name !== 'type' && name !== 'shape' && reads(value))
     }
-    if (reads(field.initial))
+    if (reads([field.initial, field.deployed]))
       report(scope, 'MU048', field.span, `the initial value of \`${field.name}\` reads state, and there is none yet`)
   }
 }

@@ -159,6 +159,7 @@ export function elaborateModel(
     span: decl.span,
     doc: decl.doc,
     groups,
+    ...(last('deployed').length > 0 && { isDeployed: true }),
     monitors,
     world,
     properties,
@@ -336,7 +337,7 @@ function configsOf(
   }
   for (const machine of stack.machines) {
     const missing = machine.config.filter(
-      field => !field.initial && !made.get(machine.name)?.some(one => one.name === field.name),
+      field => !field.initial && !field.deployed && !made.get(machine.name)?.some(one => one.name === field.name),
     )
     if (missing.length > 0)
       report(group, 'MU055', span, `${machine.name} requires ${missing.map(one => `\`${one.name}\``).join(', ')}`)

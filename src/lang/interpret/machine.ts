@@ -48,7 +48,7 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
     hash: machine.hash,
     config: machine.config.map(field => ({
       ...declared(field),
-      optional: field.initial !== undefined,
+      optional: (field.deployed ?? field.initial) !== undefined,
       ...(field.deployed && { deployed: true }),
     })),
     phases: machine.phases,
@@ -104,7 +104,9 @@ function configureOf(machine: TMachine, scope: Scope): AnyMachine['configure'] {
   const settings: Settings<Values> = {
     fields: describe(machine).config,
     defaults: Object.fromEntries(
-      machine.config.flatMap(({ name, initial }) => (initial ? [[name, compileSetting(initial)]] : [])),
+      machine.config.flatMap(({ name, initial, deployed: value = initial }) =>
+        value ? [[name, compileSetting(value)]] : [],
+      ),
     ),
     requires: machine.requires.map(one => {
       const holds = compileSetting(one.condition)
