@@ -428,9 +428,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '207:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '206:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '208:37'), history), '208:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '207:37'), history), '207:5'),
     })
   }
   cib2 = withNewcomersBanned(cib2, input2.cluster.hosts, input2.memory)

@@ -684,9 +684,9 @@ function onRetryTimer(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, 'spec/satellite/parent/ownership.mu:182:27') +
-        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:182:47'),
-      'spec/satellite/parent/ownership.mu:182:27',
+      int(4 * state.found, 'spec/satellite/parent/ownership.mu:181:27') +
+        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:181:47'),
+      'spec/satellite/parent/ownership.mu:181:27',
     ),
   )
   state.found = x.wrote(164, 0)
@@ -702,8 +702,8 @@ function onRetryTimer(x: ParentWork): void {
     size(ahead) > most
       ? itemAt(
           ahead,
-          int(most - 1, 'spec/satellite/parent/ownership.mu:188:53'),
-          'spec/satellite/parent/ownership.mu:188:47',
+          int(most - 1, 'spec/satellite/parent/ownership.mu:187:53'),
+          'spec/satellite/parent/ownership.mu:187:47',
         )
       : null,
   )
@@ -711,9 +711,9 @@ function onRetryTimer(x: ParentWork): void {
     state.sweep = x.wrote(
       169,
       mod(
-        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:189:69'),
+        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:188:69'),
         4,
-        'spec/satellite/parent/ownership.mu:189:68',
+        'spec/satellite/parent/ownership.mu:188:68',
       ),
     )
   }
@@ -1261,7 +1261,7 @@ function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer:
 /** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent/ownership.mu) */
 function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
   const { self, state } = x
-  const previous = parentOf(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:33:17').whose)
+  const previous = parentOf(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:32:17').whose)
   if (previous !== null) {
     state.load = x.wrote(
       0,
@@ -1269,8 +1269,8 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
         state.load,
         previous,
         int(
-          valueAt(state.load, previous, 'spec/satellite/parent/ownership.mu:33:79') - 1,
-          'spec/satellite/parent/ownership.mu:33:79',
+          valueAt(state.load, previous, 'spec/satellite/parent/ownership.mu:32:79') - 1,
+          'spec/satellite/parent/ownership.mu:32:79',
         ),
       ),
     )
@@ -1283,8 +1283,8 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
         state.load,
         next,
         int(
-          valueAt(state.load, next, 'spec/satellite/parent/ownership.mu:34:52') + 1,
-          'spec/satellite/parent/ownership.mu:34:52',
+          valueAt(state.load, next, 'spec/satellite/parent/ownership.mu:33:52') + 1,
+          'spec/satellite/parent/ownership.mu:33:52',
         ),
       ),
     )
@@ -1294,7 +1294,7 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:35:5'), { whose: now }),
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:34:5'), { whose: now }),
     ),
   )
   if (x.asked(3, same(now, AssignedTo$({ kind: 'Due', parent: self })))) {
@@ -1308,7 +1308,7 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
  */
 function assign(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  assignPreferring(x, satellite, valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:40:65'))
+  assignPreferring(x, satellite, valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:39:65'))
 }
 
 /** spec/satellite/parent/ownership.mu */
@@ -1321,13 +1321,13 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
   }
   const parent = nextParent(
     x,
-    valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:48:22').tried,
+    valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:47:22').tried,
     preferred,
   )
   if (parent !== null) {
     setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(6, !valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:51:16').gone)) {
+    if (x.asked(6, !valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:50:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     leaveAllGroups(x, satellite)
@@ -1336,7 +1336,7 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
       put(
         state.known,
         satellite,
-        alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:53:9'), { gone: true }),
+        alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:52:9'), { gone: true }),
       ),
     )
     retryLater(x)
@@ -1351,7 +1351,7 @@ function claimBatch(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(8, size(state.queue) > 0)) return // no satellite is waiting to be claimed
   if (x.asked(9, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), 'spec/satellite/parent/ownership.mu:63:18')
+    const most = int(config.window - size(state.pending), 'spec/satellite/parent/ownership.mu:62:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(ownerOf(x, s), AssignedTo$({ kind: 'Due', parent: self }))),
     )
@@ -1378,7 +1378,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:85:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:84:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1408,8 +1408,8 @@ function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: SequenceNumb
     state.lead = x.wrote(
       20,
       int(
-        int(reached.ring.seq + 1, 'spec/satellite/parent/ownership.mu:100:54') - state.ring.seq,
-        'spec/satellite/parent/ownership.mu:100:54',
+        int(reached.ring.seq + 1, 'spec/satellite/parent/ownership.mu:99:54') - state.ring.seq,
+        'spec/satellite/parent/ownership.mu:99:54',
       ),
     )
   }
@@ -1448,7 +1448,7 @@ function applyBind(
   handshake: Handshake,
 ): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:117:17')
+  const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:116:17')
   const firstEpoch = handshake.debt.born
   const acknowledged = handshake.debt.settled
   const restarted = handshake.life !== prior.life || !same(firstEpoch, prior.born)
@@ -1476,7 +1476,7 @@ function applyBind(
         tried: emptySet<NodeId>(),
         life: handshake.life,
         told: deliveredUpTo,
-        own: valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:137:18').own,
+        own: valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:136:18').own,
         gone: false,
         born: firstEpoch,
       }),
@@ -1486,13 +1486,13 @@ function applyBind(
   finishClaim(x, satellite)
   const missed = aheadOfTable || prior.gone && size(union(processes, handshake.own)) !== 0
   if (x.asked(29, parent === self && get(state.sessions, satellite) !== null)) {
-    resume(x, satellite, missed, int(deliveredUpTo - acknowledged, 'spec/satellite/parent/ownership.mu:146:33'))
+    resume(x, satellite, missed, int(deliveredUpTo - acknowledged, 'spec/satellite/parent/ownership.mu:145:33'))
   }
-  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:148:31'))) {
+  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:147:31'))) {
     if (x.asked(31, state.found === 0)) {
       x.arm(retryTimer, 250)
     }
-    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:150:24'))
+    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:149:24'))
   }
   if (x.asked(33, has(state.drained, parent))) {
     rebalanceAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1502,7 +1502,7 @@ function applyBind(
 /** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu) */
 function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:159:14').own.items) {
+  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:158:14').own.items) {
     deliverFromSatellite(
       x,
       satellite,
@@ -1531,7 +1531,7 @@ function retryLater(x: ParentWork): void {
   const { self, state } = x
   if (x.asked(
     35,
-    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:174:16') && !has(state.armed, retryTimer),
+    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:173:16') && !has(state.armed, retryTimer),
   )) {
     x.arm(retryTimer, 5000)
   }
@@ -1551,14 +1551,14 @@ function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): vo
   const best = nextParent(
     x,
     emptySet<NodeId>(),
-    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:199:31'),
+    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:198:31'),
   )
   state.known = x.wrote(
     37,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:200:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:199:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -2594,44 +2594,44 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 33, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
-  /* 1 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 34, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
-  /* 2 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 35, column: 5, text: 'known[satellite].owner := now', field: 'known' },
-  /* 3 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 36, column: 8, text: 'now == AssignedTo(self)' },
-  /* 4 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 36, column: 34, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 5 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 44, column: 8, text: 'satellite in members' },
-  /* 6 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 51, column: 12, text: 'not known[satellite].gone' },
-  /* 7 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 53, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 8 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 61, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
-  /* 9 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 62, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 10 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 65, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 11 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 66, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 12 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 70, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 13 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 84, column: 10, text: 'ownerOf(satellite) == AssignedTo(from)', reason: 'the satellite is not assigned to that parent' },
-  /* 14 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 85, column: 5, text: 'known[satellite].owner := Claimed(parent: from, epoch: here())', field: 'known' },
-  /* 15 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 86, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
-  /* 16 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 88, column: 8, text: 'get(configured, satellite) == None' },
-  /* 17 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 91, column: 7, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 18 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 92, column: 7, text: 'sessions[satellite] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)', field: 'sessions' },
-  /* 19 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 100, column: 8, text: 'not precedes(reached, here())' },
-  /* 20 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 100, column: 40, text: 'ringOffset := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 21 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 101, column: 5, text: 'at := here()', field: 'at' },
-  /* 22 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 102, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 23 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 109, column: 8, text: 'satellite in pending' },
-  /* 24 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 110, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 25 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 111, column: 8, text: 'satellite in handingOver' },
-  /* 26 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 126, column: 10, text: 'change.number <= deliveredUpTo' },
-  /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 128, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
-  /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 132, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
-  /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 145, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 148, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 149, column: 10, text: 'returnedCount == 0' },
-  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 150, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
-  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 152, column: 8, text: 'parent in drained' },
-  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 166, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 174, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
-  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 197, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
-  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 200, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 0 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 32, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
+  /* 1 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 33, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
+  /* 2 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 34, column: 5, text: 'known[satellite].owner := now', field: 'known' },
+  /* 3 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 35, column: 8, text: 'now == AssignedTo(self)' },
+  /* 4 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 35, column: 34, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 5 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 43, column: 8, text: 'satellite in members' },
+  /* 6 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 50, column: 12, text: 'not known[satellite].gone' },
+  /* 7 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 52, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 8 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 60, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
+  /* 9 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 61, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 10 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 64, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 11 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 65, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 12 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 69, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 13 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 83, column: 10, text: 'ownerOf(satellite) == AssignedTo(from)', reason: 'the satellite is not assigned to that parent' },
+  /* 14 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 84, column: 5, text: 'known[satellite].owner := Claimed(parent: from, epoch: here())', field: 'known' },
+  /* 15 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 85, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
+  /* 16 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 87, column: 8, text: 'get(configured, satellite) == None' },
+  /* 17 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 90, column: 7, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 18 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 91, column: 7, text: 'sessions[satellite] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)', field: 'sessions' },
+  /* 19 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 99, column: 8, text: 'not precedes(reached, here())' },
+  /* 20 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 99, column: 40, text: 'ringOffset := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 21 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 100, column: 5, text: 'at := here()', field: 'at' },
+  /* 22 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 101, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 23 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 108, column: 8, text: 'satellite in pending' },
+  /* 24 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 109, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 25 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 110, column: 8, text: 'satellite in handingOver' },
+  /* 26 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 125, column: 10, text: 'change.number <= deliveredUpTo' },
+  /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 127, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
+  /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 131, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
+  /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 144, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 147, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 148, column: 10, text: 'returnedCount == 0' },
+  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 149, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
+  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 151, column: 8, text: 'parent in drained' },
+  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 165, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 173, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
+  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
+  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 199, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
   /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 35, column: 5, text: 'become Waiting', field: 'phase' },
   /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
   /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'round := index', field: 'round' },
@@ -2757,13 +2757,13 @@ const sites: readonly Site[] = [
   /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 99, column: 12, text: 'isFor(entry.event, satellite)' },
   /* 161 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 103, column: 10, text: 'ringOffset > 0' },
   /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 107, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 75, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 164 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 183, column: 5, text: 'returnedCount := 0', field: 'found' },
-  /* 165 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 184, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
-  /* 166 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 186, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
-  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 168 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 189, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 189, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 74, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 164 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 182, column: 5, text: 'returnedCount := 0', field: 'found' },
+  /* 165 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 183, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 166 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 185, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 187, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 168 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
   /* 170 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
   /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
   /* 172 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },

@@ -248,7 +248,9 @@ describe('a log', () => {
     const { exit, text } = await conform([put('cut.log.gz', packed.subarray(0, packed.length - 20))])
     expect([exit, text]).toEqual([
       2,
-      expect.stringMatching(/^undetermined: cut\.log\.gz:\d+:1: unexpected end of file/),
+      expect.stringMatching(
+        /cannot be read beyond line \d+.*\nundetermined: cut\.log\.gz:\d+:1: unexpected end of file/s,
+      ),
     ])
   })
   test('without relevant lines gets no verdict', async () => {

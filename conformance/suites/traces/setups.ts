@@ -42,7 +42,9 @@ const cib = (
 <primitive id="web" class="ocf" provider="muster" type="Trial"/>
 ${more}</resources><constraints>${constraints}</constraints>${sections}</configuration></cib>`
 
-/** Nodes that run a resource, with agents that take 30 ms, or 300 to stop, and devices that always work. */
+const diskAnswers: Readonly<Record<string, string>> = { AwaitSave: 'SaveEnded', CheckStored: 'StoredChecked' }
+
+/** Nodes that run a resource, with agents that take 30 ms, or 300 to stop, and devices and disks that always work. */
 export function resources(
   fencing = true,
   { more = '', sections = '', constraints = '', names = [] as readonly string[] } = {},
@@ -58,6 +60,12 @@ export function resources(
     },
     respond: (sim, node, step) => {
       for (const signal of signalsOf(step)) {
+        const saved = diskAnswers[signal.kind]
+        if (saved)
+          sim.clock.at(
+            sim.clock.now(),
+            () => sim.up(node) && sim.signal(node, rec({ ...signal, kind: saved, stored: true })),
+          )
         if (signal.kind === tags.RunAgent) {
           const { job } = signal as unknown as RunAgent
           sim.clock.at(sim.clock.now() + (job.task === 'stop' ? 300 : 30), () => {

@@ -71,7 +71,7 @@ test('a probe with old parameters that proves nothing is repeated before the sta
   const changes = [
     {
       from: 'replansAtDroppedHistory(job, hostHistory(h))',
-      to: 'replansAtDroppedHistory(job, hostHistory(h), 0)',
+      to: '[]',
     },
   ]
   expect(await violated(spec)).toBeUndefined()

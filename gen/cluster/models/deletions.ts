@@ -69,16 +69,16 @@ export const stopTimeout: number = 300000
 export function grouped(count: number, names: List<string>): Cluster {
   const cluster = withOption(sized(count), 'stonith-enabled', false)
   const values = mapOf<string, Value>([['timeout', value('', null, stopTimeout)]])
-  const member = alter(itemAt(cluster.cib.resources, 0, '27:16'), {
+  const member = alter(itemAt(cluster.cib.resources, 0, '26:16'), {
     parent: 0,
     operations: List.of<Operation>(
       Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
     ),
   })
-  const group = alter(itemAt(cluster.cib.resources, 0, '31:15'), {
+  const group = alter(itemAt(cluster.cib.resources, 0, '30:15'), {
     name: 'site',
     sort: 'Group',
-    members: range(1, size(names), '31:86'),
+    members: range(1, size(names), '30:86'),
   })
   const resources = size(names) === 0
     ? List.of<ResourceEntry>()
@@ -206,17 +206,17 @@ const settingsOfServices: Settings<ServicesConfig> = {
 }
 
 const sitesOfServices: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 57, column: 8, text: 'started != {}' },
-  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
-  /* 2 */ { kind: 'if', file, line: 66, column: 8, text: 'job.task == taskMonitor' },
-  /* 3 */ { kind: 'if', file, line: 71, column: 8, text: 'job.task == taskStart' },
-  /* 4 */ { kind: 'assign', file, line: 72, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 73, column: 7, text: 'started := started + { job.name }', field: 'started' },
-  /* 6 */ { kind: 'if', file, line: 74, column: 15, text: 'not fails' },
-  /* 7 */ { kind: 'assign', file, line: 75, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 76, column: 7, text: 'started := started - { job.name }', field: 'started' },
-  /* 9 */ { kind: 'assign', file, line: 77, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
-  /* 10 */ { kind: 'assign', file, line: 82, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
+  /* 0 */ { kind: 'if', file, line: 56, column: 8, text: 'started != {}' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
+  /* 2 */ { kind: 'if', file, line: 65, column: 8, text: 'job.task == taskMonitor' },
+  /* 3 */ { kind: 'if', file, line: 70, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 71, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 72, column: 7, text: 'started := started + { job.name }', field: 'started' },
+  /* 6 */ { kind: 'if', file, line: 73, column: 15, text: 'not fails' },
+  /* 7 */ { kind: 'assign', file, line: 74, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 75, column: 7, text: 'started := started - { job.name }', field: 'started' },
+  /* 9 */ { kind: 'assign', file, line: 76, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
+  /* 10 */ { kind: 'assign', file, line: 81, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
 ]
 
 const rulesOfServices: Rules<ServicesConfig, ServicesState> = {
@@ -302,7 +302,7 @@ function onRename(x: RenamerWork): void {
     id: -10,
     change: Whole$({
       kind: 'Whole',
-      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '166:55'), 'web')),
+      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '165:55'), 'web')),
       changed: emptySet<string>(),
     }),
   }))
@@ -316,7 +316,7 @@ const settingsOfRenamer: Settings<RenamerConfig> = {
 }
 
 const sitesOfRenamer: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 167, column: 5, text: 'names := drop(names, 1)', field: 'names' },
+  /* 0 */ { kind: 'assign', file, line: 166, column: 5, text: 'names := drop(names, 1)', field: 'names' },
 ]
 
 const rulesOfRenamer: Rules<RenamerConfig, RenamerState> = {

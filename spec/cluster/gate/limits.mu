@@ -2,7 +2,7 @@
 
 use policy/cib: Cib, Location, NodeEntry, ResourceEntry, Ticket
 use policy/constraints/unowned: Opposites, oppositesIn, unownedIn
-use policy/ocf: taskDemote, taskMonitor, taskStop
+use policy/ocf: taskMonitor, taskStop
 use policy/scores: infinity
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: attributesOf

@@ -8,8 +8,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, SubmitRequest,
-  TicketStopped
+use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, TicketStopped
 use cluster/outcomes: AgentResult, Job
 use cluster/properties: NoFailedPlan, ChangesKept
 use cluster/replication: Replicator

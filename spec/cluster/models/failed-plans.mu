@@ -9,7 +9,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: Announce, Cluster, Reconfigured, SubmitRequest, Synchronized
+use cluster/messages: Announce, Cluster, Reconfigured, Synchronized
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator

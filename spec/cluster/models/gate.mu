@@ -14,7 +14,7 @@ use cluster/properties: NoFailedPlan, ActiveOnce, SoundPlans
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms
 use cluster/models/cibs: frozen, preferringB, sized
-use cluster/models/combined-faults: ClusterGuarantees, PairPromotes
+use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
 use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest, Trials, probe

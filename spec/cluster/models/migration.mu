@@ -5,8 +5,8 @@ use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskExpect, taskM
 use cluster/properties: SoundPlans, PoweredOff, PoweredOn
 use cluster/controller: Controller
 use cluster/agent-calls: activeRecordAfter, addressesActiveInstance
-use cluster/messages: SubmitRequest, Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters,
-  ParametersCompared, Reconfigured, Synchronized
+use cluster/messages: Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters, ParametersCompared,
+  Reconfigured, Synchronized
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer

@@ -2,8 +2,7 @@
 
 use cluster/fence-levels: Device, Topology
 use cluster/fence-scheduler: UnfencingOverruled
-use cluster/fencer: AwaitReset, CallFenceAgent, FencingOver, FencingWanted, ResetOver, SelfFencing, SwitchOn,
-  SwitchOnDecided, selfReset
+use cluster/fencer: AwaitReset, CallFenceAgent, FencingOver, FencingWanted, ResetOver, SelfFencing, SwitchOn, selfReset
 use cluster/messages: Announce, Cluster
 use cluster/watchdog: ArmWatchdog, DisarmWatchdog, FeedWatchdog, WatchdogStarved
 use cluster/models/abstract-ring: working

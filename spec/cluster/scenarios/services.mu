@@ -1,6 +1,6 @@
 /// The small replicated services: versions, the fencing history, attributes and leases. The scenarios play the other members.
 
-use totem/types: Ring, Multicast
+use totem/types: Ring
 use cluster/attributes: AttributeUpdated
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, Assignment
 use cluster/fence-events: FenceEvent

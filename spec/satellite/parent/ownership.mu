@@ -2,8 +2,7 @@
 /// `Claimed` to `Held`. Every parent makes these changes at the same sequence number. A satellite that no parent can adopt is *absent*,
 /// and is retried periodically.
 
-use satellite/satellite: SequenceNumber, NumberedMessage, precedes, withJoinOrLeave, Hello, Adopted, SatelliteLost,
-  SatelliteIdTaken
+use satellite/satellite: SequenceNumber, precedes, withJoinOrLeave, Hello, Adopted, SatelliteLost, SatelliteIdTaken
 use satellite/placement: withFreeCapacity, chooseParent
 use satellite/messages: Ownership, SatelliteEntry, Handshake, ParentMulticast, parentOf, Session
 

@@ -3,7 +3,7 @@
 use totem/types: SyncDone
 use satellite/satellite: NumberedMessage, Lost
 use satellite/messages: ParentDeliver
-use satellite/models/bench: Transmit, InstallRing, ringId, pos, messageNumber, inGroup, ParentBench
+use satellite/models/bench: Transmit, InstallRing, ringId, pos, inGroup, ParentBench
 
 scenario "a parent claims, binds and releases a satellite" on ParentBench {
   settle for 100ms

@@ -186,7 +186,7 @@ describe('a claim of a guarantee', () => {
   })
 })
 
-test('the evidence measures operands, and accepts a page that lacks them', async () => {
+test('the evidence measures operands, and a page that lacks them is stale', async () => {
   const { root, run } = project('', {
     'spec/worker.mu': `${worker.replace('steps < 3', 'steps < 3 and steps >= 0')} model M of Base { expect holds }`,
     'page.md': '<!-- evidence -->\n<!-- end -->\n',
@@ -197,5 +197,5 @@ test('the evidence measures operands, and accepts a page that lacks them', async
   const [text, line] = [readFileSync(page, 'utf8'), '- Operands of `and` and `or` both ways: 50 % of 2.\n']
   expect(text).toContain(line)
   writeFileSync(page, text.replace(line, ''))
-  expect((await run('evidence', '--page', page)).status).toBe(0)
+  expect((await run('evidence', '--page', page)).status).toBe(1)
 })
