@@ -235,7 +235,7 @@ const Elected$ = maker<Elected>('kind', 'term', 'voters')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
 const Update$ = maker<Update>('kind', 'term', 'validFor')
 const Revoke$ = maker<Revoke>('kind', 'term', 'drained', 'incarnation')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
 
 const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'LeftRunning'])
 
@@ -2908,7 +2908,6 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
     version: state.phase === 'Leader' && state.confirmed || state.granted || has(state.armed, hold)
       ? state.leaseVersion
       : null,
-    promisedTerm: state.pledged,
   })
 }
 

@@ -115,7 +115,6 @@ part of Ticket {
   fn leaseFacts(isOwner: bool): LeaseFacts =
     LeaseFacts(
       promisee: promisee(),
-      promisedTerm: promisedTerm,
       // A forgotten promise ends in time, even if the wait for other sites does not.
       blank: isBlank() and (armed(restartWait) or not lacksAnswers()),
       ownedTerm: if isOwner then Some(term) else None,

@@ -16,6 +16,7 @@ import {
   keepKeys,
   keepPairs,
   keysOf,
+  last,
   mapValues,
   meets,
   merge,
@@ -23,6 +24,7 @@ import {
   pairs,
   put,
   size,
+  sortBy,
   subset,
   union,
   without,
@@ -151,7 +153,7 @@ const MembersForced$ = maker<MembersForced>('kind', 'missing', 'wasDue')
 const ElectorateChanged$ = maker<ElectorateChanged>('kind', 'electorate')
 const Unlisted$ = maker<Unlisted>('kind')
 const CheckLease$ = maker<CheckLease>('kind')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
 const ContactsChanged$ = maker<ContactsChanged>('kind', 'addresses')
 const MemberStatement$ = maker<MemberStatement>('kind', 'statement', 'challenge', 'echo', 'asks')
 const AskStatement$ = maker<AskStatement>('kind')
@@ -389,10 +391,10 @@ function onForceMembers(x: RegistryMembersWork): void {
             List.of<number>(state.agreement.version),
             new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
           ),
-          '125:13',
+          '126:13',
         ) +
           2,
-        '125:13',
+        '126:13',
       ),
       state.settings.members,
     )
@@ -526,7 +528,7 @@ function review(x: RegistryMembersWork): void {
   if (x.asked(5, agreesOnList(state.settings))) {
     x.emit(CheckLease$({ kind: 'CheckLease' }))
   } else {
-    publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null, promisedTerm: 0 }))
+    publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }))
   }
 }
 
@@ -755,11 +757,25 @@ function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement 
 }
 
 /**
- * After a restart, a member keeps its promise for a whole lease. Until then, its vote is of no use to a later owner.
+ * After a restart, a member keeps its promise for a whole lease. Until then, its vote is of no use to a later owner. It may not have
+ * heard of that owner yet, so the promise counts as current only if its site has stated the latest lease.
  */
-function backsFormerOwner({ state }: RegistryMembersReading, facts: LeaseFacts): boolean {
-  return facts.promisee !== null &&
-    pairs(state.statements).some(([n, it]) => n !== facts.promisee && (it.ownedTerm ?? -1) > facts.promisedTerm)
+function backsFormerOwner(x: RegistryMembersReading, facts: LeaseFacts): boolean {
+  const { state } = x
+  const site = facts.promisee
+  if (site !== null) return !has(state.unversioned, site) && site !== latestOwner(x)
+  return false
+}
+
+function latestOwner({ state }: RegistryMembersReading): NodeId | null {
+  return last(
+    new List<NodeId>(
+      sortBy(
+        pairs(state.statements).filter(([n, it]) => it.ownedTerm !== null),
+        ([n, it]) => [it.ownedTerm ?? 0, n],
+      ).map(([n, it]) => n),
+    ),
+  )
 }
 
 function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId> {
@@ -835,7 +851,7 @@ function basis(x: RegistryMembersReading): Basis {
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '228:20'),
+    incarnation: valueAt(state.processes, peer, '229:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -951,17 +967,17 @@ const settings: Settings<RegistryMembersConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 135, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
-  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
-  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
-  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 4 */ { kind: 'when', file, line: 147, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
-  /* 5 */ { kind: 'if', file, line: 148, column: 8, text: 'agreesOnList(settings)' },
-  /* 6 */ { kind: 'if', file, line: 170, column: 10, text: 'isLater or isChosen' },
-  /* 7 */ { kind: 'if', file, line: 172, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 8 */ { kind: 'if', file, line: 179, column: 8, text: 'addresses != contacts' },
-  /* 9 */ { kind: 'assign', file, line: 182, column: 5, text: 'contacts := addresses', field: 'contacts' },
-  /* 10 */ { kind: 'assign', file, line: 183, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
+  /* 0 */ { kind: 'when', file, line: 136, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 141, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 142, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
+  /* 3 */ { kind: 'assign', file, line: 143, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 4 */ { kind: 'when', file, line: 148, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 5 */ { kind: 'if', file, line: 149, column: 8, text: 'agreesOnList(settings)' },
+  /* 6 */ { kind: 'if', file, line: 171, column: 10, text: 'isLater or isChosen' },
+  /* 7 */ { kind: 'if', file, line: 173, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 8 */ { kind: 'if', file, line: 180, column: 8, text: 'addresses != contacts' },
+  /* 9 */ { kind: 'assign', file, line: 183, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 10 */ { kind: 'assign', file, line: 184, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
   /* 11 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 86, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
   /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 18, text: 'incarnation != 0' },
   /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 89, column: 22, text: 'incarnation != 0' },
@@ -999,26 +1015,26 @@ const sites: readonly Site[] = [
   /* 45 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
   /* 46 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
   /* 47 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
-  /* 48 */ { kind: 'assign', file, line: 79, column: 5, text: 'settings := given', field: 'settings' },
-  /* 49 */ { kind: 'assign', file, line: 80, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
-  /* 50 */ { kind: 'assign', file, line: 81, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
-  /* 51 */ { kind: 'if', file, line: 82, column: 8, text: 'config.storesInCluster' },
-  /* 52 */ { kind: 'assign', file, line: 82, column: 33, text: 'inCluster := restored', field: 'inCluster' },
-  /* 53 */ { kind: 'if', file, line: 83, column: 8, text: 'wasInUse' },
-  /* 54 */ { kind: 'assign', file, line: 84, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
-  /* 55 */ { kind: 'if', file, line: 86, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
-  /* 56 */ { kind: 'if', file, line: 94, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
-  /* 57 */ { kind: 'assign', file, line: 95, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
-  /* 58 */ { kind: 'assign', file, line: 97, column: 5, text: 'settings := given', field: 'settings' },
-  /* 59 */ { kind: 'assign', file, line: 98, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 60 */ { kind: 'assign', file, line: 102, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 61 */ { kind: 'when', file, line: 106, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 62 */ { kind: 'assign', file, line: 107, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 63 */ { kind: 'assign', file, line: 108, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 64 */ { kind: 'if', file, line: 124, column: 8, text: 'isDue and missing == {}' },
-  /* 65 */ { kind: 'if', file, line: 153, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 66 */ { kind: 'when', file, line: 155, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 67 */ { kind: 'assign', file, line: 156, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 48 */ { kind: 'assign', file, line: 80, column: 5, text: 'settings := given', field: 'settings' },
+  /* 49 */ { kind: 'assign', file, line: 81, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 50 */ { kind: 'assign', file, line: 82, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 51 */ { kind: 'if', file, line: 83, column: 8, text: 'config.storesInCluster' },
+  /* 52 */ { kind: 'assign', file, line: 83, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 53 */ { kind: 'if', file, line: 84, column: 8, text: 'wasInUse' },
+  /* 54 */ { kind: 'assign', file, line: 85, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
+  /* 55 */ { kind: 'if', file, line: 87, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 56 */ { kind: 'if', file, line: 95, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
+  /* 57 */ { kind: 'assign', file, line: 96, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
+  /* 58 */ { kind: 'assign', file, line: 98, column: 5, text: 'settings := given', field: 'settings' },
+  /* 59 */ { kind: 'assign', file, line: 99, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 60 */ { kind: 'assign', file, line: 103, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 61 */ { kind: 'when', file, line: 107, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 62 */ { kind: 'assign', file, line: 108, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 63 */ { kind: 'assign', file, line: 109, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 64 */ { kind: 'if', file, line: 125, column: 8, text: 'isDue and missing == {}' },
+  /* 65 */ { kind: 'if', file, line: 154, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 66 */ { kind: 'when', file, line: 156, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 67 */ { kind: 'assign', file, line: 157, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
   /* 68 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 36, column: 8, text: 'peer in keys(contacts)' },
   /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 37, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
   /* 70 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 39, column: 15, text: 'isAgreed()' },

@@ -98,7 +98,6 @@ export type LeaseFacts = Rec & {
   readonly blank: boolean
   readonly ownedTerm: number | null
   readonly version: number | null
-  readonly promisedTerm: number
 }
 
 /**
@@ -210,7 +209,6 @@ export const LeaseFactsShape: RecordShape = {
     { name: 'blank', shape: { kind: 'bool' } },
     { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'version', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'promisedTerm', shape: { kind: 'int' } },
   ],
 }
 

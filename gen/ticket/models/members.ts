@@ -63,7 +63,7 @@ export const GivePromiseShape: RecordShape = {
 const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const AskPromise$ = maker<AskPromise>('kind', 'version')
 const GivePromise$ = maker<GivePromise>('kind', 'version')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
 
 export interface BareLeaseConfig {}
 
@@ -183,7 +183,6 @@ function facts({ self, state }: BareLeaseReading): LeaseFacts {
     blank: false,
     ownedTerm: null,
     version: state.leasedBy,
-    promisedTerm: 0,
   })
 }
 

@@ -70,10 +70,11 @@ machine RegistryMembers {
       ownedTerm: facts.ownedTerm
     )
 
-  /// After a restart, a member keeps its promise for a whole lease. Until then, its vote is of no use to a later owner.
+  /// After a restart, a member keeps its promise for a whole lease. Until then, its vote is of no use to a later owner. It may not have
+  /// heard of that owner yet, so the promise counts as current only if its site has stated the latest lease.
   fn backsFormerOwner(facts: LeaseFacts): bool =
-    facts.promisee != None
-      and exists n, it in statements: Some(n) != facts.promisee and it.ownedTerm ?? -1 > facts.promisedTerm
+    if facts.promisee is Some(site) then site not in unversioned and Some(site) != latestOwner() else false
+  fn latestOwner(): Node? = last([n for n, it in statements where it.ownedTerm != None by it.ownedTerm ?? 0, n])
 
   on MemberStarted(settings: given, incarnation, restored, wasInUse, sibling, isAdded) {
     settings := given

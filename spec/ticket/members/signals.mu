@@ -53,13 +53,7 @@ type Electorate = {
 signal ElectorateChanged(electorate: Electorate)
 
 /// `version` is present while this site has a lease or may be stopping after one. It is that of the list whose majority gave it, or 0.
-type LeaseFacts = {
-  promisee: Node? = None,
-  blank: bool = false,
-  ownedTerm: int? = None,
-  version: int? = None,
-  promisedTerm: int = 0
-}
+type LeaseFacts = { promisee: Node? = None, blank: bool = false, ownedTerm: int? = None, version: int? = None }
 /// `Ticket` answers with `LeaseChecked` in the same step. It also emits that when a new list has confirmed its lease.
 signal CheckLease
 signal LeaseChecked(facts: LeaseFacts)

@@ -90,7 +90,7 @@ model MembersAdded of WithNewcomers {
     }
   }
   sometimes done: forall n in nodes: n.agreement.members == listOf(five)
-  expect holds, distinct 512_560
+  expect holds, distinct 999_974
 }
 
 /// A site and an arbitrator are retired, and do not hear of it.
@@ -104,7 +104,7 @@ model MembersRetired of WithNewcomers {
   }
   begins founded: forall n in nodes: n.isAgreed
   sometimes done: 2.agreement.members == listOf(newcomers)
-  expect holds, distinct 10_319
+  expect holds, distinct 20_480
 }
 
 /// Each site is retired at the other, while the operator changes the arbitrator's file from one to the other. Messages race.
@@ -141,7 +141,7 @@ model MembersLeaseRaces of MemberRules {
   }
   sometimes retired: 3.agreement.members == listOf(withoutFirst)
   sometimes leased: 1.leasedBy != None and 2.agreement.accepted != None
-  expect holds, distinct 4_209
+  expect holds, distinct 6_700
 }
 
 /// The arbitrator has died. Its successor makes its statement and dies too, before the second site has the new file.

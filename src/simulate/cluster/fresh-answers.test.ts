@@ -64,6 +64,12 @@ test('a wiped site that waits for a site which is gone can still retire it', asy
 test.each([
   ['step-without-majority', 'and hasMajority(ballot, facts)', ''],
   ['step-beside-promises', 'and not backsFormerOwner(facts)', ''],
+  // A restarted member has not yet heard of the later owner.
+  [
+    'step-beside-promises',
+    'and Some(site) != latestOwner()',
+    'and latestOwner() != None and Some(site) != latestOwner()',
+  ],
 ])('a step of the members waits for a majority that can vote: %s', async (name, from, to) => {
   expect((await play(keptTrial(name, spec))).property).toBeUndefined()
   expect((await play(keptTrial(name, await mutant('RegistryMembers', from, to)))).property).toBe('stepsStopNothing')

@@ -147,7 +147,7 @@ export const RelistShape: RecordShape = {
 }
 
 const LeaseAsked$ = maker<LeaseAsked>('kind', 'site')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
 const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const Relist$ = maker<Relist>('kind', 'voters', 'retiring', 'peersHaveIt')
 const CheckLease$ = maker<CheckLease>('kind')
@@ -378,7 +378,7 @@ type AnyLeaseWork = Work<AnyLeaseConfig, AnyLeaseState>
 /** The state before `start`. */
 function freshOfAnyLease(): AnyLeaseState {
   return {
-    facts: LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null, promisedTerm: 0 }),
+    facts: LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }),
     known: null,
     armed: emptySet(),
   }
@@ -443,14 +443,16 @@ function onObtain(x: AnyLeaseWork): void {
   if (it !== null) {
     if (!x.asked(7, it.basis === 'Shared' && has(it.candidates, self))) return x.refuse(7) // this site may not ask
     state.facts = x.wrote(8, alter(state.facts, { version: it.version }))
+    state.facts = x.wrote(9, alter(state.facts, { ownedTerm: 0 }))
     x.emit(LeaseChecked$({ kind: 'LeaseChecked', facts: state.facts }))
   } else {}
 }
 
 function onRelinquish(x: AnyLeaseWork, { stopping }: Relinquish): void {
   const { state } = x
-  if (!x.asked(9, state.facts.version !== null)) return x.refuse(9) // there is no lease
-  state.facts = x.wrote(10, alter(state.facts, { version: stopping ? 0 : null }))
+  if (!x.asked(10, state.facts.version !== null)) return x.refuse(10) // there is no lease
+  state.facts = x.wrote(11, alter(state.facts, { ownedTerm: null }))
+  state.facts = x.wrote(12, alter(state.facts, { version: stopping ? 0 : null }))
 }
 
 const settingsOfAnyLease: Settings<AnyLeaseConfig> = {
@@ -469,8 +471,10 @@ const sitesOfAnyLease: readonly Site[] = [
   /* 6 */ { kind: 'when', file, line: 90, column: 10, text: 'known is Some(it) and it.basis == Shared and self in it.candidates', reason: 'this site may not ask' },
   /* 7 */ { kind: 'when', file, line: 90, column: 32, text: 'it.basis == Shared and self in it.candidates', reason: 'this site may not ask' },
   /* 8 */ { kind: 'assign', file, line: 91, column: 5, text: 'facts.version := Some(it.version)', field: 'facts' },
-  /* 9 */ { kind: 'when', file, line: 95, column: 10, text: 'facts.version != None', reason: 'there is no lease' },
-  /* 10 */ { kind: 'assign', file, line: 96, column: 5, text: 'facts.version := if stopping then Some(0) else None', field: 'facts' },
+  /* 9 */ { kind: 'assign', file, line: 92, column: 5, text: 'facts.ownedTerm := Some(0)', field: 'facts' },
+  /* 10 */ { kind: 'when', file, line: 96, column: 10, text: 'facts.version != None', reason: 'there is no lease' },
+  /* 11 */ { kind: 'assign', file, line: 97, column: 5, text: 'facts.ownedTerm := None', field: 'facts' },
+  /* 12 */ { kind: 'assign', file, line: 98, column: 5, text: 'facts.version := if stopping then Some(0) else None', field: 'facts' },
 ]
 
 const rulesOfAnyLease: Rules<AnyLeaseConfig, AnyLeaseState> = {
@@ -565,7 +569,7 @@ function onRelist(x: AnyListWork, now: Relist): void {
   const { state } = x
   if (!x.asked(0, !same(now, state.listed))) return x.refuse(0) // nothing changes
   if (x.asked(1, !same(now.voters, state.listed.voters))) {
-    state.version = x.wrote(2, int(state.version + 1, '118:49'))
+    state.version = x.wrote(2, int(state.version + 1, '120:49'))
   }
   state.listed = x.wrote(3, now)
   x.emit(CheckLease$({ kind: 'CheckLease' }))
@@ -610,10 +614,10 @@ const settingsOfAnyList: Settings<AnyListConfig> = {
 }
 
 const sitesOfAnyList: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 117, column: 10, text: 'now != listed', reason: 'nothing changes' },
-  /* 1 */ { kind: 'if', file, line: 118, column: 8, text: 'now.voters != listed.voters' },
-  /* 2 */ { kind: 'assign', file, line: 118, column: 38, text: 'version := version + 1', field: 'version' },
-  /* 3 */ { kind: 'assign', file, line: 119, column: 5, text: 'listed := now', field: 'listed' },
+  /* 0 */ { kind: 'when', file, line: 119, column: 10, text: 'now != listed', reason: 'nothing changes' },
+  /* 1 */ { kind: 'if', file, line: 120, column: 8, text: 'now.voters != listed.voters' },
+  /* 2 */ { kind: 'assign', file, line: 120, column: 38, text: 'version := version + 1', field: 'version' },
+  /* 3 */ { kind: 'assign', file, line: 121, column: 5, text: 'listed := now', field: 'listed' },
 ]
 
 const rulesOfAnyList: Rules<AnyListConfig, AnyListState> = {

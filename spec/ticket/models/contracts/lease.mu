@@ -89,10 +89,12 @@ machine AnyLease {
   on Obtain {
     when known is Some(it) and it.basis == Shared and self in it.candidates else "this site may not ask"
     facts.version := Some(it.version)
+    facts.ownedTerm := Some(0)
     emit LeaseChecked(facts)
   }
   on Relinquish(stopping) {
     when facts.version != None else "there is no lease"
+    facts.ownedTerm := None
     facts.version := if stopping then Some(0) else None
   }
 }

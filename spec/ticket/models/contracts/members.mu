@@ -56,7 +56,7 @@ model ListShrinks of ListRules {
     cuts <= 1
   }
   sometimes retired: 3.agreement.members == listOf({ 2, 3 })
-  expect holds, distinct 53_447
+  expect holds, distinct 149_045
 }
 
 /// A single member grows to four, with leases from lists of each size.
@@ -70,7 +70,7 @@ model ListGrows of ListRules {
   }
   begins founded: 1.isAgreed
   sometimes grown: 1.agreement.members == listOf({ 1, 2, 3, 4 })
-  expect holds, distinct 14_327
+  expect holds, distinct 36_892
 }
 
 /// For steered walks: four members with any files, and with all faults.
