@@ -13,7 +13,11 @@ function played(script: string, more: Partial<ClusterOptions>): ReturnType<typeo
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const faults = path.join(folder, 'faults')
   writeFileSync(faults, script)
-  const options = { config: path.join(examples, 'three-nodes.conf'), directory: path.join(folder, 'run'), faults }
+  const options = {
+    config: path.join(examples, 'three-nodes.conf'),
+    directory: path.join(folder, 'run'),
+    faultScript: faults,
+  }
   return printed(() => run({ ...options, ...more }), folder)
 }
 
