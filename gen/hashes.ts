@@ -197,7 +197,7 @@ export const $hashes = {
   'ticket/models/late-messages.PromptSite': 'f9b6c98cf205ad34603e8d76eb52c5a185d2e5c54d45d91ed996b25141fbef76',
   'ticket/models/latency.Rival': '8f81b49c9aa2d3a3e3f501f6329d187a355a45e28c614fb37756e08af0a92667',
   'ticket/models/member-host.MemberHost': '55ab50988537e5c83718eac9b70493338aa84d951f554d0ed9cb5f274dd5a816',
-  'ticket/models/members.BareLease': '38b196a01b797913d6d8ac6c505504d7fa3cc0fc16b9b2931ae72cbd025622fe',
+  'ticket/models/members.BareLease': '2481f162d9235e24b6f76754e01fbc16b3a75353f31d2afd62f2e2a501c00153',
   'ticket/models/registry-assumptions.Forger': 'a519ce494f6ca4151c66207616a4ebb0b2d8a5bcef73355de0e5ffdaf3d1fefb',
   'ticket/models/registry-assumptions.SiteNode': '6240e1b9f0b6aa3ecac6da05d56fee712300d8bb29214844ed0c92d627b4c7ad',
   'ticket/models/registry-floating.Successor': '5de9d08f8aa1e797ae840fa60348e1d051962e75c4f8b5a55283b0366d293177',

@@ -181,7 +181,7 @@ function facts({ self, state }: BareLeaseReading): LeaseFacts {
   return LeaseFacts$({
     promisee: state.boundTo === self ? null : state.boundTo,
     blank: false,
-    ownedTerm: null,
+    ownedTerm: state.leasedBy === null ? null : 0,
     version: state.leasedBy,
   })
 }
@@ -193,22 +193,22 @@ const settings: Settings<BareLeaseConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 28, column: 38, text: 'view := Some(electorate)', field: 'view' },
-  /* 1 */ { kind: 'when', file, line: 30, column: 10, text: 'view is Some(it) and it.basis == Shared and self in it.candidates and boundTo ?? self == self and leasedBy != Some(it.version)', reason: 'this site may not ask, or need not' },
-  /* 2 */ { kind: 'when', file, line: 31, column: 11, text: 'it.basis == Shared and self in it.candidates and boundTo ?? self == self and leasedBy != Some(it.version)', reason: 'this site may not ask, or need not' },
-  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'boundTo := Some(self)', field: 'boundTo' },
-  /* 4 */ { kind: 'assign', file, line: 37, column: 5, text: 'backers := { self }', field: 'backers' },
-  /* 5 */ { kind: 'when', file, line: 41, column: 10, text: 'view is Some(it) and site in it.candidates and boundTo ?? site == site', reason: 'this member may not promise' },
-  /* 6 */ { kind: 'when', file, line: 41, column: 31, text: 'site in it.candidates and boundTo ?? site == site', reason: 'this member may not promise' },
-  /* 7 */ { kind: 'when', file, line: 42, column: 10, text: 'get(it.peers, site) is Some(peer) and peer.hasList', reason: 'the site may count another majority' },
-  /* 8 */ { kind: 'when', file, line: 42, column: 48, text: 'peer.hasList', reason: 'the site may count another majority' },
-  /* 9 */ { kind: 'assign', file, line: 43, column: 5, text: 'boundTo := Some(site)', field: 'boundTo' },
-  /* 10 */ { kind: 'when', file, line: 47, column: 10, text: 'view is Some(it) and it.version == version and self in it.candidates and backers != {}', reason: 'the request is over' },
-  /* 11 */ { kind: 'when', file, line: 47, column: 31, text: 'it.version == version and self in it.candidates and backers != {}', reason: 'the request is over' },
-  /* 12 */ { kind: 'assign', file, line: 49, column: 5, text: 'backers := backers + { voter }', field: 'backers' },
-  /* 13 */ { kind: 'when', file, line: 50, column: 10, text: '2 * size(backers) > size(it.voters)', reason: 'there is no majority yet' },
-  /* 14 */ { kind: 'assign', file, line: 51, column: 5, text: 'backers := {}', field: 'backers' },
-  /* 15 */ { kind: 'assign', file, line: 52, column: 5, text: 'leasedBy := Some(version)', field: 'leasedBy' },
+  /* 0 */ { kind: 'assign', file, line: 33, column: 38, text: 'view := Some(electorate)', field: 'view' },
+  /* 1 */ { kind: 'when', file, line: 35, column: 10, text: 'view is Some(it) and it.basis == Shared and self in it.candidates and boundTo ?? self == self and leasedBy != Some(it.version)', reason: 'this site may not ask, or need not' },
+  /* 2 */ { kind: 'when', file, line: 36, column: 11, text: 'it.basis == Shared and self in it.candidates and boundTo ?? self == self and leasedBy != Some(it.version)', reason: 'this site may not ask, or need not' },
+  /* 3 */ { kind: 'assign', file, line: 41, column: 5, text: 'boundTo := Some(self)', field: 'boundTo' },
+  /* 4 */ { kind: 'assign', file, line: 42, column: 5, text: 'backers := { self }', field: 'backers' },
+  /* 5 */ { kind: 'when', file, line: 46, column: 10, text: 'view is Some(it) and site in it.candidates and boundTo ?? site == site', reason: 'this member may not promise' },
+  /* 6 */ { kind: 'when', file, line: 46, column: 31, text: 'site in it.candidates and boundTo ?? site == site', reason: 'this member may not promise' },
+  /* 7 */ { kind: 'when', file, line: 47, column: 10, text: 'get(it.peers, site) is Some(peer) and peer.hasList', reason: 'the site may count another majority' },
+  /* 8 */ { kind: 'when', file, line: 47, column: 48, text: 'peer.hasList', reason: 'the site may count another majority' },
+  /* 9 */ { kind: 'assign', file, line: 48, column: 5, text: 'boundTo := Some(site)', field: 'boundTo' },
+  /* 10 */ { kind: 'when', file, line: 52, column: 10, text: 'view is Some(it) and it.version == version and self in it.candidates and backers != {}', reason: 'the request is over' },
+  /* 11 */ { kind: 'when', file, line: 52, column: 31, text: 'it.version == version and self in it.candidates and backers != {}', reason: 'the request is over' },
+  /* 12 */ { kind: 'assign', file, line: 54, column: 5, text: 'backers := backers + { voter }', field: 'backers' },
+  /* 13 */ { kind: 'when', file, line: 55, column: 10, text: '2 * size(backers) > size(it.voters)', reason: 'there is no majority yet' },
+  /* 14 */ { kind: 'assign', file, line: 56, column: 5, text: 'backers := {}', field: 'backers' },
+  /* 15 */ { kind: 'assign', file, line: 57, column: 5, text: 'leasedBy := Some(version)', field: 'leasedBy' },
 ]
 
 const rules: Rules<BareLeaseConfig, BareLeaseState> = {

@@ -22,7 +22,12 @@ machine BareLease {
     view: Electorate? = None
     backers: set<Node> = {}
   }
-  fn facts(): LeaseFacts = LeaseFacts(promisee: if boundTo == Some(self) then None else boundTo, version: leasedBy)
+  fn facts(): LeaseFacts =
+    LeaseFacts(
+      promisee: if boundTo == Some(self) then None else boundTo,
+      version: leasedBy,
+      ownedTerm: if leasedBy == None then None else Some(0)
+    )
 
   on CheckLease { emit LeaseChecked(facts: facts()) }
   on ElectorateChanged(electorate) { view := Some(electorate) }
@@ -90,7 +95,7 @@ model MembersAdded of WithNewcomers {
     }
   }
   sometimes done: forall n in nodes: n.agreement.members == listOf(five)
-  expect holds, distinct 999_974
+  expect holds, distinct 614_188
 }
 
 /// A site and an arbitrator are retired, and do not hear of it.
@@ -104,7 +109,7 @@ model MembersRetired of WithNewcomers {
   }
   begins founded: forall n in nodes: n.isAgreed
   sometimes done: 2.agreement.members == listOf(newcomers)
-  expect holds, distinct 20_480
+  expect holds, distinct 15_065
 }
 
 /// Each site is retired at the other, while the operator changes the arbitrator's file from one to the other. Messages race.
@@ -141,7 +146,7 @@ model MembersLeaseRaces of MemberRules {
   }
   sometimes retired: 3.agreement.members == listOf(withoutFirst)
   sometimes leased: 1.leasedBy != None and 2.agreement.accepted != None
-  expect holds, distinct 6_700
+  expect holds, distinct 18_569
 }
 
 /// The arbitrator has died. Its successor makes its statement and dies too, before the second site has the new file.
