@@ -199,3 +199,24 @@ test('the evidence measures operands, and a page that lacks them is stale', asyn
   writeFileSync(page, text.replace(line, ''))
   expect((await run('evidence', '--page', page)).status).toBe(1)
 })
+
+test.each([
+  ['Evs, PromptSaves, Renewer', 'true'],
+  ['Evs, Renewer', 'false'],
+])('in the stack %s, a twentieth ring of the library forms: %s', async (machines, forms) => {
+  const root = folderWith({
+    'spec/rings.mu': `use muster/totem/evs: Evs
+      use muster/totem/saves: PromptSaves
+      use muster/totem/types: Installed, RenewRing
+      machine Renewer {
+        state { rings: int = 0 }
+        timer again = 5ms
+        on Installed { rings := rings + 1  if rings < 20 { arm again } }
+        on again { emit RenewRing }
+      }
+      stack Renewing = ${machines}
+      model Renewals { nodes 1 of Renewing { Evs { peers: nodes } }  world { links datagram } }
+      scenario "renewals" on Renewals { settle for 30s  expect 1.rings > 10 and (1.rings == 20) == ${forms} }`,
+  })
+  expect((await muster('check', `${root}/spec/rings.mu`, '--max-states', '1')).stdout).toMatch(/1 of 1 scenarios? pass/)
+})
