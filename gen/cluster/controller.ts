@@ -15,6 +15,7 @@ import {
   get,
   given,
   has,
+  includes,
   indices,
   intersect,
   keepKeys,
@@ -52,6 +53,7 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { foundActive } from '../cluster/agent-calls.ts'
 import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
+import { type RingVerdict, RingVerdictShape, authorityOf, ignoresQuorum, unchallenged } from '../cluster/authority.ts'
 import {
   calendarOf,
   datedParameters,
@@ -140,6 +142,7 @@ import {
   GateMemoryShape,
   type Slot,
   emptyMemory,
+  isUnaccountedFor,
   rememberDoubts,
   rememberOperation,
   rememberTransition,
@@ -389,6 +392,7 @@ import {
   type Step,
   type StepCommand,
   StepShape,
+  canonicalSteps,
   defaultOperationTimeout,
   fencingIn,
   hostOf,
@@ -432,6 +436,7 @@ import {
   taskPromote,
   taskStart,
 } from '../policy/ocf.ts'
+import type { Transition } from '../policy/scheduler.ts'
 import { type SchedulerState, started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
@@ -697,6 +702,8 @@ export interface ControllerState {
   readonly reports: SortedMap<NodeId, MemberStatus>
   /** Replicated. The rest of those reports, until `buildStatus`. */
   readonly knowledge: SortedMap<NodeId, Knowledge>
+  /** Replicated. What `cluster/authority` says of this ring. */
+  readonly ringVerdict: RingVerdict
   /**
    * Local. The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
    */
@@ -903,6 +910,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     members: emptySet<NodeId>(),
     reports: emptyMap<NodeId, MemberStatus>(),
     knowledge: emptyMap<NodeId, Knowledge>(),
+    ringVerdict: unchallenged,
     quorate: false,
     fresh: true,
     since: 0,
@@ -979,6 +987,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     members: state.members,
     reports: state.reports,
     knowledge: state.knowledge,
+    ringVerdict: state.ringVerdict,
     quorate: state.quorate,
     fresh: state.fresh,
     since: state.since,
@@ -1282,7 +1291,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(331, alter(state.replica, { cluster }))
+  state.replica = x.wrote(335, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1293,15 +1302,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(332, emptySet<NodeId>())
+  state.members = x.wrote(336, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(333, installed)
-  state.members = x.wrote(334, all)
+  state.ring = x.wrote(337, installed)
+  state.members = x.wrote(338, all)
 }
 
 /**
@@ -1309,15 +1318,16 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  * has satellites, the report waits until all members track them (`SatellitesSupported`).
  * (spec/cluster/controller/status-exchange.mu)
  */
-function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
+function onSynchronized(x: ControllerWork, { cluster, changed, verdict }: Synchronized): void {
   const { state } = x
+  state.ringVerdict = x.wrote(339, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(335, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(340, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1330,9 +1340,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(336, now !== state.quorate)) return x.refuse(336) // the value is unchanged
-  state.quorate = x.wrote(337, now)
-  if (x.asked(338, has(keysOf(state.reports), self))) {
+  if (!x.asked(341, now !== state.quorate)) return x.refuse(341) // the value is unchanged
+  state.quorate = x.wrote(342, now)
+  if (x.asked(343, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1342,9 +1352,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    339,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:238:18'),
-  )) return x.refuse(339)
+    344,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:243:18'),
+  )) return x.refuse(344)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1352,11 +1362,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(340, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(340)
-  state.unsavedSighting = x.wrote(341, null)
-  if (x.asked(342, state.reportAwaitsSave)) {
+  if (!x.asked(345, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(345)
+  state.unsavedSighting = x.wrote(346, null)
+  if (x.asked(347, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(343, state.quorumAwaitsSave)) {
+  } else if (x.asked(348, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1364,8 +1374,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(344, !established)) {
-    state.seen = x.wrote(345, emptyMap<NodeId, number>())
+  if (x.asked(349, !established)) {
+    state.seen = x.wrote(350, emptyMap<NodeId, number>())
   }
 }
 
@@ -1376,11 +1386,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    346,
+    351,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    347,
+    352,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1388,7 +1398,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(348, true)
+  state.mayBeOutdated = x.wrote(353, true)
 }
 
 /**
@@ -1399,50 +1409,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(349, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(354, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(350, same(theirs2, state.ring))) {
+      if (x.asked(355, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(351, has(keysOf(state.reports), from2))) {
+      if (x.asked(356, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(352, has(keysOf(state.reports), from2))) {
+      if (x.asked(357, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(353, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(358, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(354, same(theirs3, state.ring))) {
+      if (x.asked(359, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(355, same(theirs4, state.ring))) {
-        if (x.asked(356, fencer === self)) {
+      if (x.asked(360, same(theirs4, state.ring))) {
+        if (x.asked(361, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1450,7 +1460,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(357, has(keysOf(state.reports), from2))) {
+      if (x.asked(362, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1478,27 +1488,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(358, done2)) {
+      if (x.asked(363, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(359, holdsUpDeadMan(x, node2))) {
+      if (x.asked(364, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(360, done3)) {
+      if (x.asked(365, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(361, !state.unfencingFailed)) {
+      if (x.asked(366, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1510,7 +1520,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(362, has(keysOf(state.reports), from2))) {
+      if (x.asked(367, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1518,15 +1528,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(363, same(theirs, state.ring))) {
+      if (x.asked(368, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(364, same(theirs2, state.ring))) {
-        if (x.asked(365, fencer === self)) {
+      if (x.asked(369, same(theirs2, state.ring))) {
+        if (x.asked(370, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1534,7 +1544,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(366, has(keysOf(state.reports), from2))) {
+      if (x.asked(371, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1546,14 +1556,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(367, same(theirs3, state.ring))) {
+      if (x.asked(372, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(368, same(theirs4, state.ring))) {
+      if (x.asked(373, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1564,7 +1574,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(369, same(theirs5, state.ring))) {
+      if (x.asked(374, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1591,14 +1601,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(370, probes)
-  state.survived = x.wrote(371, sameBoot)
+  state.inherited = x.wrote(375, probes)
+  state.survived = x.wrote(376, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(372, true)
+  state.resetUnproven = x.wrote(377, true)
   doubtOwnRoles(x)
 }
 
@@ -1610,12 +1620,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    373,
+    378,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(373)
-  state.own = x.wrote(374, afterResult(x, state.own, job, ending))
+  )) return x.refuse(378)
+  state.own = x.wrote(379, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1625,32 +1635,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(375, done2 && action !== 'on')) {
-    state.fenced = x.wrote(376, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(380, done2 && action !== 'on')) {
+    state.fenced = x.wrote(381, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(377, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(382, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(378, has(state.rebooting, node) && has(state.members, node))) return x.refuse(378)
+  if (!x.asked(383, has(state.rebooting, node) && has(state.members, node))) return x.refuse(383)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(379, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(384, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(380, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(385, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1672,7 +1682,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(381, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(386, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1683,14 +1693,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(382, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+      if (x.asked(387, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
         setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:33:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(383, !has(online(x), node3))) {
+      if (x.asked(388, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1702,14 +1712,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(384, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(389, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(385, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(390, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1729,7 +1739,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(386, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(391, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1739,12 +1749,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(387, unsure)
-  if (x.asked(388, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(392, unsure)
+  if (x.asked(393, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(389, state.phase === 'Acting')) {
+  if (x.asked(394, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1752,11 +1762,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(390, !same(written, state.attributes))) return x.refuse(390) // nothing has changed
+  if (!x.asked(395, !same(written, state.attributes))) return x.refuse(395) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(391, written)
+  state.attributes = x.wrote(396, written)
   // the first transition on this ring will use them
-  if (!x.asked(392, state.phase === 'Acting')) return x.refuse(392)
+  if (!x.asked(397, state.phase === 'Acting')) return x.refuse(397)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1795,7 +1805,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(393, true)
+  state.held = x.wrote(398, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1806,13 +1816,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(394, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(394)
+  if (!x.asked(399, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(399)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:85:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:88:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      395,
+      400,
       hostOf(
         valueAt(
           state.steps,
@@ -1825,7 +1835,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(396, true)
+  state.held = x.wrote(401, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1848,12 +1858,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(397, state.held || !same(without2, state.unheard))) return x.refuse(397)
-  if (x.asked(398, !same(without2, state.unheard))) {
+  if (!x.asked(402, state.held || !same(without2, state.unheard))) return x.refuse(402)
+  if (x.asked(403, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(399, false)
-  state.unheard = x.wrote(400, without2)
+  state.held = x.wrote(404, false)
+  state.unheard = x.wrote(405, without2)
   afterEvent(x)
 }
 
@@ -1861,7 +1871,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(401, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(401)
+  if (!x.asked(406, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(406)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1874,7 +1884,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(402, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(407, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1887,7 +1897,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(403, id === shutdownBarrierId)) return x.refuse(403) // the answer is for the runtime
+  if (!x.asked(408, id === shutdownBarrierId)) return x.refuse(408) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1895,7 +1905,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(404, state.phase === 'Acting')) {
+  if (x.asked(409, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1904,12 +1914,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(405, state.phase === 'Acting' && self === senior(x))) return x.refuse(405)
+  if (!x.asked(410, state.phase === 'Acting' && self === senior(x))) return x.refuse(410)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    406,
+    411,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1918,15 +1928,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(407, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(412, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    408,
+    413,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(408)
+  )) return x.refuse(413)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1959,23 +1969,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(409, sendsTicks(x))) return x.refuse(409) // another member keeps the time
+  if (!x.asked(414, sendsTicks(x))) return x.refuse(414) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(410, state.phase === 'Acting')) return x.refuse(410) // a new ring gets a transition anyway
+  if (!x.asked(415, state.phase === 'Acting')) return x.refuse(415) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(411, size(instances) !== 0)) return x.refuse(411) // nothing was left active
+  if (!x.asked(416, size(instances) !== 0)) return x.refuse(416) // nothing was left active
   state.roles = x.wrote(
-    412,
+    417,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -1983,7 +1993,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(413, state.dissenter !== null)) {
+  if (x.asked(418, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -1991,9 +2001,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(414, 'PatientPlan')
+  state.delayedPlan = x.wrote(419, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(415, usesTickets || afterHalt)) {
+  if (x.asked(420, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2002,9 +2012,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(416, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(421, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(417, usesTickets)) {
+  } else if (x.asked(422, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2012,17 +2022,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(418, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(419, null)
+  if (x.asked(423, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(424, null)
   }
-  state.delayedPlan = x.wrote(420, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(425, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(421, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(426, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2040,14 +2050,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(422, 'HungPlan')
+  state.abandonedFor = x.wrote(427, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(423, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(428, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2218,19 +2228,19 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:93:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:98:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:97:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:102:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:95:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:95:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:100:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:100:59'))),
         ),
       ] as const
     ),
@@ -2282,7 +2292,7 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:138:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:48'), { quorate: now }),
     ),
   )
 }
@@ -2295,10 +2305,10 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:140:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:145:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:140:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:145:38').own,
           job,
           ending,
         ),
@@ -2315,12 +2325,12 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2335,10 +2345,10 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:144:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:144:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:149:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:149:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:144:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:149:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2359,9 +2369,9 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:148:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:153:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:148:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:153:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2379,7 +2389,7 @@ function noteProbed(x: ControllerWork, h: number, job: Job): void {
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:154:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:159:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2403,9 +2413,9 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:51').own),
             true,
           ),
         }),
@@ -2415,15 +2425,15 @@ function admitSurvivors(x: ControllerWork): void {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:172:18').unprobed.items) {
       state.reports = x.wrote(
         34,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:48').own,
               job,
             ),
           }),
@@ -2438,7 +2448,7 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:171:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:176:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2461,17 +2471,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(39, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:191:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:191:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:196:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:196:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:192:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:197:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:192:9',
+          'spec/cluster/controller/status-exchange.mu:197:9',
         ),
       })
     } else {
@@ -2480,18 +2490,18 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:194:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:199:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:194:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:199:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:194:9',
+          'spec/cluster/controller/status-exchange.mu:199:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:197:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:202:78'))
     ).map(([n2, h2]) => n2),
   )
   if (x.asked(40, size(down) !== 0)) {
@@ -2504,14 +2514,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:201:16',
+      'spec/cluster/controller/status-exchange.mu:206:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:203:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:208:51'),
     ),
   })
   beginReplica(x, cib)
@@ -2919,6 +2929,45 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
 }
 
 /**
+ * Changes of the CIB wait for the fencing of rivals, and agents may wait for such changes. So that fencing waits for no other action.
+ * It only follows an unfencing (see `unfencingFirst`), and is left out where the scheduler would fence nothing, as in maintenance.
+ * (spec/cluster/controller/fencing.mu)
+ */
+function fenceRivals(x: ControllerWork): void {
+  const { state } = x
+  const waiting = keepKeys(state.replica.cluster.hosts, without(rivals(x), keysOf(state.fencing)))
+  // no fencing of a rival is held up
+  if (!x.asked(109, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
+  if (!x.asked(110, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
+  // the fallback will fence them
+  if (!x.asked(
+    111,
+    $attempt<Transition>(
+      () => $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib),
+    ) !== null,
+  )) return
+  const transition = $attempt<Transition>(
+    () => $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib),
+  )
+  if (transition !== null) {
+    const actions = fencingIn(mapValues(canonicalSteps(transition), s => alter(s, { begun: true })))
+    if (!x.asked(112, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
+    prepareFencing(x, transition.work)
+    requestFencing(
+      x,
+      merge(
+        state.fencing,
+        mapOf<NodeId, Request>(
+          pairs(waiting).filter(([n, h]) => has(actions, h)).map(
+            ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, 'spec/cluster/controller/fencing.mu:81:49'))] as const
+          ),
+        ),
+      ),
+    )
+  } else {}
+}
+
+/**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
  * because the current transition may be missing or aborted. (spec/cluster/controller/fencing.mu)
  */
@@ -2939,11 +2988,11 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
                 barredWithoutPlan(state.replica.cluster.cib, it)
             : it === null
                 ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-                : unmatched('spec/cluster/controller/fencing.mu:77:20'),
+                : unmatched('spec/cluster/controller/fencing.mu:110:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:84:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:117:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
@@ -2955,13 +3004,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(109, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(110, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:94:13')
+  state.fenced = x.wrote(113, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(114, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:127:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
-  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:97:30')))
-  if (x.asked(111, !alive)) {
+  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:130:30')))
+  if (x.asked(115, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -2971,12 +3020,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(112, alive || size(over) === 0)) {
+  if (x.asked(116, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(113, node === self)) {
+  if (x.asked(117, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -2987,12 +3036,12 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    114,
+    118,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:119:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:152:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:121:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:154:13')
   finish(
     x,
     setOf<number>(
@@ -3002,7 +3051,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(115, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(119, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3011,7 +3060,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(120, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3021,45 +3070,45 @@ function reportFenced(x: ControllerWork): void {
     setHostState(
       x,
       h,
-      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:139:32')),
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:172:32')),
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(117, emptySet<NodeId>())
+  state.fenced = x.wrote(121, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(118, true)
+  state.deadManFailed = x.wrote(122, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(119, true)
+  state.unfencingFailed = x.wrote(123, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(120, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(124, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(121, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(125, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(122, emptySet<string>())
+  state.doubted = x.wrote(126, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(123, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(127, union(state.doubted, known.doubted))
   }
 }
 
@@ -3067,16 +3116,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(124, plan.doubted)
-  state.exposed = x.wrote(125, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(126, routesOf(state.steps, work))
+  state.doubted = x.wrote(128, plan.doubted)
+  state.exposed = x.wrote(129, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(130, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(127, size(state.doubted) !== 0)
-  state.routes = x.wrote(128, emptyMap<number, Route>())
+  state.exposed = x.wrote(131, size(state.doubted) !== 0)
+  state.routes = x.wrote(132, emptyMap<number, Route>())
 }
 
 /**
@@ -3110,17 +3159,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(129, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(133, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    130,
+    134,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(131, !state.stale)) {
-    state.doubted = x.wrote(132, without(state.doubted, names))
+  if (x.asked(135, !state.stale)) {
+    state.doubted = x.wrote(136, without(state.doubted, names))
   }
 }
 
@@ -3130,9 +3179,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(133, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(137, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    134,
+    138,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3146,14 +3195,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      135,
+      139,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(136, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(140, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(137, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(141, put(state.vacant, ticket, result))
     }
-    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(142, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3163,7 +3212,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    139,
+    143,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3171,7 +3220,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(140, node === self)) {
+  if (x.asked(144, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3179,7 +3228,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(141, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(145, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3205,10 +3254,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(142, !state.quorate)) {
+  if (x.asked(146, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(143, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(147, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3251,7 +3300,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      144,
+      148,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:134:58').name),
     )) {
@@ -3271,7 +3320,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:136:9',
         ),
       })
-    } else if (x.asked(145, has(keysOf(state.reports), n))) {
+    } else if (x.asked(149, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3286,7 +3335,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(146, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(150, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3313,13 +3362,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(147, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(151, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    148,
+    152,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(149, true)
+  state.held = x.wrote(153, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3344,11 +3393,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(150, size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(154, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    151,
+    155,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3369,10 +3418,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(152, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(153, true)
+  if (!x.asked(156, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(157, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(154, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
+  if (x.asked(158, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3380,7 +3429,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(155, has(state.remotes, host))) {
+  if (x.asked(159, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:65:54'),
@@ -3397,13 +3446,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(156, node === self)) {
+    if (x.asked(160, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(157, node === self)) return // another node shuts down
+    if (!x.asked(161, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3414,8 +3463,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(158, state.exposed)) {
-    if (!x.asked(159, h === place(x))) return // another node leaves
+  if (x.asked(162, state.exposed)) {
+    if (!x.asked(163, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3426,8 +3475,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(160, h === place(x))) return // another node leaves
-  state.released = x.wrote(161, true)
+  if (!x.asked(164, h === place(x))) return // another node leaves
+  state.released = x.wrote(165, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3441,8 +3490,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
-  state.time = x.wrote(162, adopted.time)
-  state.locks = x.wrote(163, adopted.locks)
+  state.time = x.wrote(166, adopted.time)
+  state.locks = x.wrote(167, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3451,15 +3500,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(164, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(165, calendarOf(cib) !== null)
+  if (!x.asked(168, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(169, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(166, self === senior(x))) {
+  if (x.asked(170, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3471,11 +3520,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(167, now)
-  state.awaitingTime = x.wrote(168, false)
-  state.locks = x.wrote(169, datedAt(state.locks, now.utc))
+  state.time = x.wrote(171, now)
+  state.awaitingTime = x.wrote(172, false)
+  state.locks = x.wrote(173, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(170, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(174, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3484,7 +3533,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    171,
+    175,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3498,30 +3547,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(172, plan.locks)
-  if (x.asked(173, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(176, plan.locks)
+  if (x.asked(177, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(174, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(178, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(175, null)
+  state.nextExpiry = x.wrote(179, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(176, keepsTime(x, node))) {
+  if (x.asked(180, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  if (!x.asked(177, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  if (!x.asked(181, failed(job, ending) && ending.at < now)) return // the result has kept its date
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    178,
+    182,
     put(
       state.postdated,
       node,
@@ -3546,10 +3595,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(179, corrected < date)) {
+      if (x.asked(183, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          180,
+          184,
           put(
             state.postdated,
             node,
@@ -3568,23 +3617,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(181, has(state.locks, name2))) {
-    state.locks = x.wrote(182, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(185, has(state.locks, name2))) {
+    state.locks = x.wrote(186, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(183, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(184, dropKeys(state.locks, names))
+  if (!x.asked(187, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(188, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(185, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(189, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3603,11 +3652,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(186, true)
+      state.partial = x.wrote(190, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        187,
+        191,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3628,10 +3677,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(188, false)
+  state.partial = x.wrote(192, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(189, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(193, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3642,7 +3691,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    190,
+    194,
     pauseOn(
       itemAt(
         state.replica.cluster.cib.nodes,
@@ -3654,7 +3703,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
       0,
   )) return
   state.pausedPromotions = x.wrote(
-    191,
+    195,
     put(
       state.pausedPromotions,
       name2,
@@ -3666,7 +3715,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(192, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(196, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3694,7 +3743,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(193, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(197, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3708,7 +3757,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(194, rememberOperation(state.memory, state.replica.cluster, job, target))
+  state.memory = x.wrote(198, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3716,7 +3765,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(195, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(199, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3750,7 +3799,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(196, append(state.refusals, action))
+  state.refusals = x.wrote(200, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3763,23 +3812,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    197,
+    201,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(198, List.of<RefusedAction>())
+  state.refusals = x.wrote(202, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(199, now)
+  state.memory = x.wrote(203, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    200,
+    204,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3793,20 +3842,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(201, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(205, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(202, nodes)
+  state.neverQuorate = x.wrote(206, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(203, true)
-  state.neverQuorate = x.wrote(204, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(207, true)
+  state.neverQuorate = x.wrote(208, emptySet<NodeId>())
 }
 
 /**
@@ -3816,7 +3865,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(205, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(209, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
@@ -3828,15 +3877,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(206, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(210, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    207,
+    211,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(208, target !== node)) {
-    state.roles = x.wrote(209, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(212, target !== node)) {
+    state.roles = x.wrote(213, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3846,14 +3895,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    210,
+    214,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    211,
+    215,
     setRecord(
       state.roles,
       node,
@@ -3872,10 +3921,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(212, history.class !== 'stonith')) {
+      if (x.asked(216, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          213,
+          217,
           setRecord(
             state.roles,
             n,
@@ -3896,19 +3945,19 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(214, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(218, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(215, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(219, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(216, true)
+  state.mayHaveForgotten = x.wrote(220, true)
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -3936,13 +3985,13 @@ function mergeRoles(x: ControllerWork): void {
       ),
     ),
   )
-  state.roles = x.wrote(217, keepPairs(merged, (n3, records) => size(records) !== 0))
+  state.roles = x.wrote(221, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    218,
+    222,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(219, false)
+    state.mayHaveForgotten = x.wrote(223, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -3950,14 +3999,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  if (!x.asked(220, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
+  if (!x.asked(224, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(221, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(222, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(225, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(226, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3977,8 +4026,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(223, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  state.deletions = x.wrote(224, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(227, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(228, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -3989,15 +4038,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(225, !state.deletions.items.some(one => has(one.operations, job.name)))) return
-  state.deletions = x.wrote(226, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(229, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(230, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(227, size(known) !== 0)) {
-    state.deletions = x.wrote(228, union(state.deletions, known))
+  if (x.asked(231, size(known) !== 0)) {
+    state.deletions = x.wrote(232, union(state.deletions, known))
   }
 }
 
@@ -4007,17 +4056,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(229, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(233, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(230, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(234, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    231,
+    235,
     !keepKeys(state.replica.cluster.hosts, state.members).values.some(
       h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
     ),
@@ -4026,7 +4075,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(232, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(236, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4036,12 +4085,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(233, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
+  if (!x.asked(237, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(234, isFallback)) {
+  if (x.asked(238, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4050,7 +4099,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    235,
+    239,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4063,10 +4112,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(236, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(237, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(240, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(241, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      238,
+      242,
       put(
         state.expectedDigests,
         from2,
@@ -4074,7 +4123,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(239, from2)
+    state.dissenter = x.wrote(243, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -4084,11 +4133,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { self, state } = x
-  if (x.asked(240, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(244, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(241, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(242, true)
+  if (x.asked(245, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(246, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4100,11 +4149,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(243, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(247, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(244, false)
-    if (x.asked(245, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(248, false)
+    if (x.asked(249, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4114,30 +4163,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(246, true)
+  state.planFailed = x.wrote(250, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(247, isFallback)
+  state.followsFallback = x.wrote(251, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(248, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(252, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    249,
+    253,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(250, state.phase === 'Acting')) {
+  if (x.asked(254, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4150,7 +4199,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(251, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(255, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4166,14 +4215,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(252, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(253, 'UrgentPlan')
-  state.abandonedFor = x.wrote(254, reason)
-  if (x.asked(255, !has(state.armed, urgency))) {
+  if (!x.asked(256, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(257, 'UrgentPlan')
+  state.abandonedFor = x.wrote(258, reason)
+  if (x.asked(259, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
-  if (x.asked(256, !has(state.armed, ticketWait))) {
+  if (x.asked(260, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4181,7 +4230,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(257, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(261, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4192,10 +4241,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(258, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(259, 'HungPlan')
+  if (x.asked(262, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(263, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(260, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(264, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4210,10 +4259,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    261,
+    265,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(262, 'LostTicket')
+  state.abandonedFor = x.wrote(266, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4221,7 +4270,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    263,
+    267,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4234,10 +4283,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(264, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(265, null)
+  if (x.asked(268, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(269, null)
   }
-  if (x.asked(266, state.planFailed)) {
+  if (x.asked(270, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4251,29 +4300,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(267, true)
-  state.onlyNotified = x.wrote(268, false)
-  state.restarting = x.wrote(269, emptySet<number>())
+  state.stale = x.wrote(271, true)
+  state.onlyNotified = x.wrote(272, false)
+  state.restarting = x.wrote(273, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(270, completing)
+  state.restarting = x.wrote(274, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(271, union(state.lasting, ids))
+  state.lasting = x.wrote(275, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(272, now)
-  state.index = x.wrote(273, indexOf(state.steps))
+  state.steps = x.wrote(276, now)
+  state.index = x.wrote(277, indexOf(state.steps))
 }
 
 /**
@@ -4285,18 +4334,19 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    274,
+    278,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
   resumePlans(x)
+  fenceRivals(x)
   reviewStanding(x)
-  if (x.asked(275, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(279, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(276, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(280, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4307,6 +4357,8 @@ function afterEvent(x: ControllerWork): void {
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
   roster = alter(roster, { gone: without(roster.gone, roster.active) })
+  roster = alter(roster, { awake: awakeNodes(x) })
+  roster = alter(roster, { quorate: roster.quorate && size(rivals(x)) === 0 })
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
 }
 
@@ -4316,55 +4368,58 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(277, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(281, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(278, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(279, state.stale)) {
+  if (!x.asked(282, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(283, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(280, !state.held)) return // satellites have yet to report
-  if (!x.asked(281, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(282, state.stale && !underWay(x))) {
+  if (!x.asked(284, !state.held)) return // satellites have yet to report
+  if (!x.asked(285, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(286, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(283, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(287, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(284, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:116:5')
+  for (let turn = 0; x.asked(288, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:119:5')
     computeTransition(x)
   }
-  if (x.asked(285, state.stale)) {
-    state.due = x.wrote(286, emptySet<number>())
-    state.backlog = x.wrote(287, emptyMap<number, List<number>>())
+  if (x.asked(289, state.stale)) {
+    state.due = x.wrote(290, emptySet<number>())
+    state.backlog = x.wrote(291, emptyMap<number, List<number>>())
   }
-  if (!x.asked(288, !state.stale)) return // actions are in flight
+  if (!x.asked(292, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(289, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:124:5')
+  for (let turn2 = 0; x.asked(293, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:127:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(290, size(actions) > 1)) {
+  if (x.asked(294, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(291, size(absent) >= size(state.members))) {
+    if (x.asked(295, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
   requestFencing(
     x,
-    mapOf<NodeId, Request>(
-      pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
-        ([n, h2]) => [
-          n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:133:39')),
-        ] as const
+    merge(
+      keepKeys(state.fencing, rivals(x)),
+      mapOf<NodeId, Request>(
+        pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
+          ([n, h2]) => [
+            n,
+            requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:137:47')),
+          ] as const
+        ),
       ),
     ),
   )
@@ -4381,13 +4436,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(292, emptySet<number>())
+  state.due = x.wrote(296, emptySet<number>())
   if (x.asked(
-    293,
+    297,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:149:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:154:71').begun
       ),
   )) {
     return next
@@ -4398,11 +4453,11 @@ function takeReady(x: ControllerWork): List<number> {
 /** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(294, isFull(x, h))) {
-        state.backlog = x.wrote(295, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(298, isFull(x, h))) {
+        state.backlog = x.wrote(299, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4416,25 +4471,25 @@ function admit(x: ControllerWork, id: number): void {
 /** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:167:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:54'))
-  for (let turn = 0; x.asked(296, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:168:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:172:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:54'))
+  for (let turn = 0; x.asked(300, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:173:5')
     if (x.asked(
-      297,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:10')) &&
+      301,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:41'),
-          'spec/cluster/controller/transition.mu:170:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:41'),
+          'spec/cluster/controller/transition.mu:175:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    298,
+    302,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4446,21 +4501,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      299,
+      303,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(300, false)
+      state.onlyNotified = x.wrote(304, false)
     }
-    state.due = x.wrote(301, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(305, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      302,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:183:39')),
+      306,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:188:39')),
     )
-    state.steps = x.wrote(303, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(307, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4469,8 +4524,8 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(304, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:197:5')
+  for (let turn = 0; x.asked(308, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:202:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -4490,7 +4545,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:209:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:214:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -4504,12 +4559,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(305, planned === null)) {
+  if (x.asked(309, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(306, planned !== null)) return // a member cannot plan
+  if (!x.asked(310, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(307, planned.begins)) {
+    if (x.asked(311, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4529,14 +4584,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(308, emptySet<number>())
-  state.stale = x.wrote(309, false)
-  state.restarting = x.wrote(310, emptySet<number>())
+  state.lasting = x.wrote(312, emptySet<number>())
+  state.stale = x.wrote(313, false)
+  state.restarting = x.wrote(314, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(311, planned)
-  state.index = x.wrote(312, indexOf(state.steps))
-  state.due = x.wrote(313, keysOf(state.steps))
-  state.backlog = x.wrote(314, emptyMap<number, List<number>>())
+  state.steps = x.wrote(315, planned)
+  state.index = x.wrote(316, indexOf(state.steps))
+  state.due = x.wrote(317, keysOf(state.steps))
+  state.backlog = x.wrote(318, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4545,14 +4600,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(315, unabortable(state.steps, work))
+  state.lasting = x.wrote(319, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(316, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(320, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(317, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(321, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4571,24 +4626,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(318, admitted)) return // the gate has refused it
+  if (!x.asked(322, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:289:45').action
-  if (x.asked(319, job.task === taskStart)) {
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:294:45').action
+  if (x.asked(323, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(320, has(state.remotes, h))) {
+  if (x.asked(324, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(321, route !== null)) {
+  if (x.asked(325, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(322, h === place(x))) {
+  if (x.asked(326, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4600,28 +4655,28 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:304:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:309:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:306:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:311:59'))
         : false,
   )
-  if (x.asked(323, hostOf(step) === null || unreachable)) {
+  if (x.asked(327, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(324, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(328, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      325,
+      329,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:313:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:318:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(326, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(330, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4641,9 +4696,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(327, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(331, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(328, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(332, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4664,12 +4719,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(329, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(333, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(330, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(334, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4698,11 +4753,13 @@ function hostHistory({ state }: ControllerReading, host: number): NodeHistory {
 }
 
 /**
- * The ring counts as quorate only if every member has reported quorum.
+ * The ring counts as quorate only if every member has reported quorum, and if it has the newest CIB.
  * (spec/cluster/controller/status-exchange.mu)
  */
 function quorum({ state }: ControllerReading): boolean {
-  return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
+  return state.ringVerdict.hasNewest &&
+    subset(state.members, keysOf(state.reports)) &&
+    state.reports.values.every(report => report.quorate)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -4826,6 +4883,34 @@ function withPending({ state }: ControllerReading, before2: NodeHistory, job: Jo
   return withPendingOperation(before2, job)
 }
 
+/** The members and the absent nodes that are not known to be down. (spec/cluster/controller/fencing.mu) */
+function awakeNodes({ state }: ControllerReading): SortedSet<NodeId> {
+  const cluster = state.replica.cluster
+  return union(
+    without(state.members, keysOf(cluster.hosts)),
+    setOf<NodeId>(
+      pairs(keepKeys(cluster.hosts, ringNodesOf(cluster))).filter(
+        ([n, h]) => isOnline(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:62:26')) ||
+          isUnaccountedFor(cluster.cib, itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:62:81'))
+      ).map(([n, h]) => n),
+    ),
+  )
+}
+
+/** spec/cluster/controller/fencing.mu */
+function rivals(x: ControllerReading): SortedSet<NodeId> {
+  const { state } = x
+  if (!state.ringVerdict.isContested) {
+    return emptySet<NodeId>()
+  }
+  const authority = authorityOf(quorum(x), ignoresQuorum(state.replica.cluster.cib), state.ringVerdict, awakeNodes(x))
+  if (authority.kind === 'HasRivals') {
+    const { nodes } = authority
+    return nodes
+  }
+  return emptySet<NodeId>()
+}
+
 /**
  * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
  * (spec/cluster/controller/fencing.mu)
@@ -4851,10 +4936,12 @@ function fencingTimeout(x: ControllerReading): number {
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:66:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:99:13').name,
     action,
     timeout: fencingTimeout(x),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:69:44'),
+    delay: action === 'on'
+      ? 0
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:102:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -5087,8 +5174,8 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:197:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:197:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -5146,44 +5233,44 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 14 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 19 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 8, text: 'known.neverQuorate' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'not known.canPlan' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 8, text: 'members subset keys(reports)' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'node != from' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'from == self' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 10, text: 'n == self' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 169, column: 12, text: 'n == self' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'become Acting', field: 'phase' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'tracksSurvivors()' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'n in members' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 198, column: 8, text: 'down != {}' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 8, text: 'awaitingNodes' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 211, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 231, column: 8, text: 'quorum()' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 14 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 95, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 95, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 19 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 8, text: 'known.neverQuorate' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 8, text: 'not known.canPlan' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 8, text: 'members subset keys(reports)' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'node != from' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 8, text: 'from == self' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 10, text: 'n == self' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 12, text: 'n == self' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 5, text: 'become Acting', field: 'phase' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'tracksSurvivors()' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 195, column: 10, text: 'n in members' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 8, text: 'down != {}' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 213, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 8, text: 'awaitingNodes' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 236, column: 8, text: 'quorum()' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 250, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 5, text: 'fresh := false', field: 'fresh' },
   /* 49 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5238,327 +5325,332 @@ const sites: readonly Site[] = [
   /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
   /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
   /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 36, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 45, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 8, text: 'requests == {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 92, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 93, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 98, column: 8, text: 'not alive' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 104, column: 8, text: 'alive or over == {}' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 111, column: 8, text: 'node == self' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 119, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 124, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 135, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 142, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 146, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 150, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
-  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 261 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'remotes != {} and idle()' },
-  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 8, text: 'aborted' },
-  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted and not underWay()' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 284 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 116, column: 11, text: 'aborted and not underWay()' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := {}', field: 'due' },
-  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 121, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 124, column: 11, text: 'next != []' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 8, text: 'size(actions) > 1' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 10, text: 'size(absent) >= size(members)' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 5, text: 'due := {}', field: 'due' },
-  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 294 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 160, column: 21, text: 'isFull(h)' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 170, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 304 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 197, column: 11, text: 'unblockedLasting() != {}' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 8, text: 'planned == None' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 239, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'plan.begins' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'job.task == taskStart' },
-  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'h in remotes' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'route != None' },
-  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'Some(h) == place()' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 309, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 311, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 327, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 330, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 344, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 330 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 346, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'members := {}', field: 'members' },
-  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 5, text: 'members := all', field: 'members' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 338 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 8, text: 'self in keys(reports)' },
-  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 238, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 340 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 342 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 343 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 344 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 349 */ { kind: 'where', file, line: 104, column: 49, text: 'theirs == ring and from in members' },
-  /* 350 */ { kind: 'where', file, line: 105, column: 35, text: 'theirs == ring' },
-  /* 351 */ { kind: 'where', file, line: 106, column: 28, text: 'from in keys(reports)' },
-  /* 352 */ { kind: 'where', file, line: 107, column: 42, text: 'from in keys(reports)' },
-  /* 353 */ { kind: 'where', file, line: 108, column: 35, text: 'done and from in keys(reports)' },
-  /* 354 */ { kind: 'where', file, line: 109, column: 42, text: 'theirs == ring' },
-  /* 355 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 356 */ { kind: 'if', file, line: 110, column: 63, text: 'fencer == self' },
-  /* 357 */ { kind: 'where', file, line: 113, column: 30, text: 'from in keys(reports)' },
-  /* 358 */ { kind: 'where', file, line: 123, column: 35, text: 'done' },
-  /* 359 */ { kind: 'where', file, line: 124, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 360 */ { kind: 'where', file, line: 125, column: 34, text: 'done' },
-  /* 361 */ { kind: 'where', file, line: 126, column: 28, text: 'not unfencingFailed' },
-  /* 362 */ { kind: 'where', file, line: 128, column: 28, text: 'from in keys(reports)' },
-  /* 363 */ { kind: 'where', file, line: 132, column: 42, text: 'theirs == ring' },
-  /* 364 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 365 */ { kind: 'if', file, line: 133, column: 63, text: 'fencer == self' },
-  /* 366 */ { kind: 'where', file, line: 136, column: 30, text: 'from in keys(reports)' },
-  /* 367 */ { kind: 'where', file, line: 138, column: 42, text: 'theirs == ring' },
-  /* 368 */ { kind: 'where', file, line: 139, column: 35, text: 'theirs == ring' },
-  /* 369 */ { kind: 'where', file, line: 141, column: 40, text: 'theirs == ring' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 373 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 375 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'done and action != "on"' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 378 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 379 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 381 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 382 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 32, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 383 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 33, text: 'node not in online()' },
-  /* 384 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 385 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 386 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 45, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 63, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 389 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'phase == Acting' },
-  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 398 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 401 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
+  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 157, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 175, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 179, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 183, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 189 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
+  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 288 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
+  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 293 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 5, text: 'due := {}', field: 'due' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 154, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 298 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 165, column: 21, text: 'isFull(h)' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 173, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 308 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 202, column: 11, text: 'unblockedLasting() != {}' },
+  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'planned == None' },
+  /* 310 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 244, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'plan.begins' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 276, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'job.task == taskStart' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'h in remotes' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'route != None' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'Some(h) == place()' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 334 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'members := all', field: 'members' },
+  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 342 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 343 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 8, text: 'self in keys(reports)' },
+  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 243, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 347 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 349 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 354 */ { kind: 'where', file, line: 104, column: 49, text: 'theirs == ring and from in members' },
+  /* 355 */ { kind: 'where', file, line: 105, column: 35, text: 'theirs == ring' },
+  /* 356 */ { kind: 'where', file, line: 106, column: 28, text: 'from in keys(reports)' },
+  /* 357 */ { kind: 'where', file, line: 107, column: 42, text: 'from in keys(reports)' },
+  /* 358 */ { kind: 'where', file, line: 108, column: 35, text: 'done and from in keys(reports)' },
+  /* 359 */ { kind: 'where', file, line: 109, column: 42, text: 'theirs == ring' },
+  /* 360 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 361 */ { kind: 'if', file, line: 110, column: 63, text: 'fencer == self' },
+  /* 362 */ { kind: 'where', file, line: 113, column: 30, text: 'from in keys(reports)' },
+  /* 363 */ { kind: 'where', file, line: 123, column: 35, text: 'done' },
+  /* 364 */ { kind: 'where', file, line: 124, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 365 */ { kind: 'where', file, line: 125, column: 34, text: 'done' },
+  /* 366 */ { kind: 'where', file, line: 126, column: 28, text: 'not unfencingFailed' },
+  /* 367 */ { kind: 'where', file, line: 128, column: 28, text: 'from in keys(reports)' },
+  /* 368 */ { kind: 'where', file, line: 132, column: 42, text: 'theirs == ring' },
+  /* 369 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 370 */ { kind: 'if', file, line: 133, column: 63, text: 'fencer == self' },
+  /* 371 */ { kind: 'where', file, line: 136, column: 30, text: 'from in keys(reports)' },
+  /* 372 */ { kind: 'where', file, line: 138, column: 42, text: 'theirs == ring' },
+  /* 373 */ { kind: 'where', file, line: 139, column: 35, text: 'theirs == ring' },
+  /* 374 */ { kind: 'where', file, line: 141, column: 40, text: 'theirs == ring' },
+  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 378 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 8, text: 'done and action != "on"' },
+  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 383 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 384 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 386 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 387 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 32, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 388 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 33, text: 'node not in online()' },
+  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 45, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 63, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'phase == Acting' },
+  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
+  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 413 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 427 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5570,6 +5662,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
     { name: 'knowledge', shape: { kind: 'map', key: { kind: 'node' }, of: KnowledgeShape }, durable: false },
+    { name: 'ringVerdict', shape: RingVerdictShape, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },

@@ -50,7 +50,7 @@ import { type NameValueSet, type Rule, type Value, ValueShape } from '../policy/
  * 4. Release 0.4.2 let the CIB's name of a node differ from the nodelist's, and constraints and fence devices use the former. Such a
  * node keeps that name for as long as the nodelist's stays as it is (`KeptNames`).
  *
- * The first rule rests on the members' memory. After all of them have restarted, a machine that no nodelist has must be off.
+ * The first rule rests on the members' memory. After all of them have restarted, it holds for each machine of the stored CIB (`displaced`).
  */
 
 const file = 'spec/cluster/identity.mu'
@@ -278,18 +278,31 @@ export function misnamed(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): 
   )
 }
 
+/** The machines of a CIB that have lost their id to another name, and have no other id. */
+export function displaced(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, NodeName> {
+  const listed = setOf<string>(names.values.map(one => one.key))
+  const entries = mapOf<NodeId, NodeEntry>(
+    misnamed(cib, names).items.map(n => [n, itemAt(cib.nodes, valueAt(cib.hosts, n, '115:32'), '115:22')] as const),
+  )
+  return mapOf<NodeId, NodeName>(
+    pairs(entries).filter(
+      ([n2, entry]) => !has(listed, keyOf(entry)) && isSatellite(entry) === valueAt(names, n2, '119:64').satellite
+    ).map(([n2, entry]) => [n2, alter(valueAt(names, n2, '117:8'), { name: entry.name, key: keyOf(entry) })] as const),
+  )
+}
+
 /** The nodes whose entry a correction would rename, although it belongs to their id alone. */
 export function renamable(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, string> {
   const differing = mapOf<NodeId, string>(
     pairs(keepKeys(names, keysOf(cib.hosts))).filter(
-      ([n, one]) => !one.unnamed && itemAt(cib.nodes, valueAt(cib.hosts, n, '117:41'), '117:31').name !== one.name
+      ([n, one]) => !one.unnamed && itemAt(cib.nodes, valueAt(cib.hosts, n, '128:41'), '128:31').name !== one.name
     ).map(([n, one]) => [n, one.name] as const),
   )
   if (size(differing) === 0) {
     return emptyMap<NodeId, string>()
   }
   const places = entriesByNode(cib, names)
-  return keepPairs(differing, (n2, name2) => get(places, n2) === valueAt(cib.hosts, n2, '121:74'))
+  return keepPairs(differing, (n2, name2) => get(places, n2) === valueAt(cib.hosts, n2, '132:74'))
 }
 
 /** Marks the names that yield to those of the CIB. */
@@ -300,7 +313,7 @@ export function withKept(
   return merge(
     names,
     mapOf<NodeId, NodeName>(
-      pairs(keepKeys(names, keysOf(kept))).filter(([n, one]) => valueAt(kept, n, '126:82') === one.name).map(
+      pairs(keepKeys(names, keysOf(kept))).filter(([n, one]) => valueAt(kept, n, '137:82') === one.name).map(
         ([n, one]) => [n, alter(one, { unnamed: true })] as const
       ),
     ),
@@ -336,18 +349,18 @@ export function renamedWhileActive(
 export function builtInBlock(entry: NodeEntry): number {
   return first(
     new List<number>(
-      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '142:64').values, '#uname')),
+      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '153:64').values, '#uname')),
     ),
   ) ??
     0
 }
 
 export function builtInsOf(entry: NodeEntry): SortedMap<string, Value> {
-  return itemAt(entry.permanent, builtInBlock(entry), '143:53').values
+  return itemAt(entry.permanent, builtInBlock(entry), '154:53').values
 }
 
 export function keyOf(entry: NodeEntry): string {
-  return valueAt(builtInsOf(entry), '#uname', '144:36').text
+  return valueAt(builtInsOf(entry), '#uname', '155:36').text
 }
 
 /**
@@ -362,19 +375,19 @@ export function writtenName(entry: NodeEntry): string {
  */
 export function entriesByNode(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
   const byKey = mapOf<string, number>(
-    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '151:23')), h] as const),
+    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '162:23')), h] as const),
   )
   const listed = setOf<string>(names.values.map(one => one.key))
   let places: SortedMap<NodeId, number> = mapOf<NodeId, number>(
     pairs(names).filter(
       ([n, one2]) => has(byKey, one2.key) &&
-        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '156:54'), '156:44')) === one2.satellite
-    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '154:8')] as const),
+        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '167:54'), '167:44')) === one2.satellite
+    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '165:8')] as const),
   )
   for (const [n2, h2] of pairs(dropKeys(cib.hosts, keysOf(places)))) {
     const sameKind = !has(names, n2) ||
-      valueAt(names, n2, '159:38').satellite === isSatellite(itemAt(cib.nodes, h2, '159:72'))
-    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '160:27'))) && !includes(valuesOf(places), h2)) {
+      valueAt(names, n2, '170:38').satellite === isSatellite(itemAt(cib.nodes, h2, '170:72'))
+    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '171:27'))) && !includes(valuesOf(places), h2)) {
       places = put(places, n2, h2)
     }
   }
@@ -391,22 +404,22 @@ export function reconciled(
   required: SortedSet<NodeId>,
 ): NodeMapping {
   const places = entriesByNode(cib, names)
-  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '169:22'))
+  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '180:22'))
   for (const [n, one] of pairs(keepKeys(names, union(union(keysOf(places), keysOf(cib.hosts)), required)))) {
     if (!has(places, n)) {
       entries = put(entries, n, renamed(blankEntry(cib.nodes, one.satellite), one))
     } else if (get(cib.hosts, n) !== get(places, n) ||
-      !one.unnamed && valueAt(entries, n, '173:74').name !== one.name) {
-      entries = put(entries, n, renamed(valueAt(entries, n, '174:29'), one))
+      !one.unnamed && valueAt(entries, n, '184:74').name !== one.name) {
+      entries = put(entries, n, renamed(valueAt(entries, n, '185:29'), one))
     }
   }
-  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '177:59')))) {
+  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '188:59')))) {
     return cib
   }
   const order = new List<NodeId>(sortBy(pairs(entries), ([n2, entry]) => [keyOf(entry)]).map(([n2, entry]) => n2))
   return NodeMapping$({
-    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '181:30'))),
-    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '181:67'), h3] as const)),
+    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '192:30'))),
+    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '192:67'), h3] as const)),
   })
 }
 
@@ -417,7 +430,7 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
     permanent: replaceAt(
       entry.permanent,
       block,
-      alter(itemAt(entry.permanent, block, '187:3'), {
+      alter(itemAt(entry.permanent, block, '198:3'), {
         values: merge(
           builtInsOf(given2),
           mapOf<string, Value>(
@@ -425,7 +438,7 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
           ),
         ),
       }),
-      '187:3',
+      '198:3',
     ),
   })
   return entry

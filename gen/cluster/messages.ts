@@ -14,6 +14,7 @@ import {
   AttributeValueShape,
   withAttributes,
 } from '../cluster/attribute-values.ts'
+import { type Claim, ClaimShape, type RingVerdict, RingVerdictShape } from '../cluster/authority.ts'
 import { type CleanupRequest, CleanupRequestShape } from '../cluster/cleanup.ts'
 import { type Edit, type EditLog, EditLogShape, EditShape } from '../cluster/edits.ts'
 import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
@@ -335,6 +336,8 @@ export type ControllerMessage =
     readonly knowledge: Knowledge
   }
   | Rec & { readonly kind: 'LeasesDoubted'; readonly ring: Ring; readonly tickets: SortedSet<string> }
+  | Rec & { readonly kind: 'Claimed'; readonly ring: Ring; readonly claim: Claim }
+  | Rec & { readonly kind: 'WaitOverridden'; readonly ring: Ring }
 
 /** Multicasts a message to all members, including this one. */
 export type Announce = Rec & { readonly kind: 'Announce'; /** msg */ readonly word: ControllerMessage }
@@ -449,10 +452,12 @@ export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
+  readonly verdict: RingVerdict
 }
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
+ * A ring that may lack the newest CIB does not count as `quorate`.
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
@@ -1022,6 +1027,8 @@ export const ControllerMessageShape: EnumShape = {
       name: 'LeasesDoubted',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'tickets', shape: { kind: 'set', of: { kind: 'text' } } }],
     },
+    { name: 'Claimed', fields: [{ name: 'ring', shape: RingShape }, { name: 'claim', shape: ClaimShape }] },
+    { name: 'WaitOverridden', fields: [{ name: 'ring', shape: RingShape }] },
   ],
 }
 
@@ -1192,7 +1199,11 @@ export const SynchronizedShape: RecordShape = {
   kind: 'record',
   name: 'Synchronized',
   tag: true,
-  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
+  fields: [
+    { name: 'cluster', shape: ClusterShape },
+    { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'verdict', shape: RingVerdictShape },
+  ],
 }
 
 export const ServingShape: RecordShape = {
@@ -1440,7 +1451,7 @@ export function isPerishable(order: ClusterRequest): boolean {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '411:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '418:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1480,8 +1491,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '431:44'), valueAt(written, n, '431:64')),
-          '431:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '438:44'), valueAt(written, n, '438:64')),
+          '438:5',
         ),
       }),
     })

@@ -76,6 +76,7 @@ export type Snapshot = Rec & {
 /**
  * The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
  * resources. `active` holds the nodes that were seen and may run some, even unmanaged ones. `started`: the startup wait is over.
+ * `awake` is as in `cluster/authority`, and a ring with rivals does not count as `quorate`.
  */
 export type Roster = Rec & {
   readonly quorate: boolean
@@ -83,6 +84,7 @@ export type Roster = Rec & {
   readonly names: SortedMap<NodeId, string>
   readonly gone: SortedSet<NodeId>
   readonly active: SortedSet<NodeId>
+  readonly awake: SortedSet<NodeId>
 }
 
 /**
@@ -154,6 +156,7 @@ export const RosterShape: RecordShape = {
     { name: 'names', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } } },
     { name: 'gone', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'active', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'awake', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 
@@ -419,7 +422,7 @@ function amend(x: NodelistWork, cib: Roster): void {
 /** Forgets the delistings of the nodes that are no longer in the CIB. */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '154:29').delisted, kept)))
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '162:29').delisted, kept)))
   state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
@@ -488,32 +491,32 @@ const settings: Settings<NodelistConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 93, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
-  /* 1 */ { kind: 'assign', file, line: 94, column: 5, text: 'reached := peers', field: 'reached' },
-  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 3 */ { kind: 'when', file, line: 112, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 4 */ { kind: 'if', file, line: 114, column: 8, text: 'off == {}' },
-  /* 5 */ { kind: 'if', file, line: 114, column: 41, text: 'listing.dynamic' },
-  /* 6 */ { kind: 'if', file, line: 130, column: 8, text: 'added != {} or removed != {}' },
-  /* 7 */ { kind: 'assign', file, line: 154, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 8 */ { kind: 'assign', file, line: 155, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 9 */ { kind: 'if', file, line: 160, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 10 */ { kind: 'assign', file, line: 162, column: 5, text: 'obstacles := now', field: 'obstacles' },
-  /* 11 */ { kind: 'assign', file, line: 64, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 12 */ { kind: 'assign', file, line: 65, column: 5, text: 'joined := members', field: 'joined' },
-  /* 13 */ { kind: 'assign', file, line: 66, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 14 */ { kind: 'assign', file, line: 67, column: 5, text: 'roster := None', field: 'roster' },
-  /* 15 */ { kind: 'when', file, line: 71, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
-  /* 16 */ { kind: 'if', file, line: 72, column: 8, text: 'listing.dynamic' },
-  /* 17 */ { kind: 'when', file, line: 76, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
-  /* 18 */ { kind: 'when', file, line: 77, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
-  /* 19 */ { kind: 'assign', file, line: 79, column: 5, text: 'listing := now', field: 'listing' },
-  /* 20 */ { kind: 'when', file, line: 80, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
-  /* 21 */ { kind: 'assign', file, line: 81, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
-  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
-  /* 23 */ { kind: 'assign', file, line: 102, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 24 */ { kind: 'when', file, line: 106, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
-  /* 25 */ { kind: 'assign', file, line: 107, column: 5, text: 'roster := Some(now)', field: 'roster' },
+  /* 0 */ { kind: 'when', file, line: 101, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
+  /* 1 */ { kind: 'assign', file, line: 102, column: 5, text: 'reached := peers', field: 'reached' },
+  /* 2 */ { kind: 'when', file, line: 120, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 120, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 122, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 122, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 138, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 162, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 163, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 168, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 170, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 72, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 73, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 74, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 75, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 79, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 80, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 84, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
+  /* 18 */ { kind: 'when', file, line: 85, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
+  /* 19 */ { kind: 'assign', file, line: 87, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 88, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
+  /* 21 */ { kind: 'assign', file, line: 89, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 109, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 110, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 114, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
+  /* 25 */ { kind: 'assign', file, line: 115, column: 5, text: 'roster := Some(now)', field: 'roster' },
 ]
 
 const rules: Rules<NodelistConfig, NodelistState> = {

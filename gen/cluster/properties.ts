@@ -100,7 +100,7 @@ export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: No
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration.
+ * reported. `InForce`: a ring has gained the authority to act on a configuration.
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
@@ -123,9 +123,9 @@ export type Superseded = Rec & {
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
- * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
+ * From the environment: whether it can tell that no assumption of this guarantee has been broken. Traces do not show that.
  */
-export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
+export type ChangesOwed = Rec & { readonly kind: 'ChangesOwed'; readonly now: boolean }
 
 /**
  * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
@@ -232,11 +232,11 @@ export const InForceShape: RecordShape = {
   fields: [{ name: 'ring', shape: RingShape }, { name: 'revision', shape: RevisionShape }],
 }
 
-export const QuorumsIntersectShape: RecordShape = {
+export const ChangesOwedShape: RecordShape = {
   kind: 'record',
-  name: 'QuorumsIntersect',
+  name: 'ChangesOwed',
   tag: true,
-  fields: [{ name: 'always', shape: { kind: 'bool' } }],
+  fields: [{ name: 'now', shape: { kind: 'bool' } }],
 }
 
 export const IsolatedShape: RecordShape = {
@@ -606,7 +606,7 @@ export interface ChangesKeptState {
   readonly acknowledged: SortedSet<Revision>
   /** By node, the acknowledged changes that did not wait for its disk. */
   readonly unawaited: SortedMap<NodeId, SortedSet<Revision>>
-  readonly intersecting: boolean
+  readonly isOwed: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -620,7 +620,7 @@ function freshOfChangesKept(): ChangesKeptState {
     parents: emptyMap<Revision, Revision>(),
     acknowledged: emptySet<Revision>(),
     unawaited: emptyMap<NodeId, SortedSet<Revision>>(),
-    intersecting: false,
+    isOwed: false,
     armed: emptySet(),
   }
 }
@@ -631,7 +631,7 @@ function copyOfChangesKept(state: ChangesKeptState): Open<ChangesKeptState> {
     parents: state.parents,
     acknowledged: state.acknowledged,
     unawaited: state.unawaited,
-    intersecting: state.intersecting,
+    isOwed: state.isOwed,
     armed: state.armed,
   }
 }
@@ -640,7 +640,7 @@ function copyOfChangesKept(state: ChangesKeptState): Open<ChangesKeptState> {
 function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
   return match<string, Reaction<ChangesKeptWork>>(name)
     .with('start', () => () => {})
-    .with('QuorumsIntersect', () => (x, { body, at }) => onQuorumsIntersect(x, body as QuorumsIntersect, at))
+    .with('ChangesOwed', () => (x, { body, at }) => onChangesOwed(x, body as ChangesOwed, at))
     .with('Revised', () => (x, { body, at }) => onRevised(x, body as Revised, at))
     .with('Acknowledged', () => (x, { body, at }) => onAcknowledged(x, body as Acknowledged, at))
     .with('Superseded', () => (x, { body, at }) => onSuperseded(x, body as Superseded, at))
@@ -649,9 +649,9 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
+function onChangesOwed(x: ChangesKeptWork, { now }: ChangesOwed, node: NodeId): void {
   const { state } = x
-  state.intersecting = x.wrote(0, now)
+  state.isOwed = x.wrote(0, now)
 }
 
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
@@ -698,11 +698,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
 
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
-  x.assert(
-    9,
-    'neverMissed',
-    !state.intersecting || !lacks(x, revision, only(state.acknowledged, c => c.ring.seq < ring.seq)),
-  )
+  x.assert(9, 'neverMissed', !state.isOwed || !lacks(x, revision, only(state.acknowledged, c => c.ring.seq < ring.seq)))
 }
 
 function onUnrecorded(x: ChangesKeptWork, node: NodeId): void {
@@ -738,7 +734,7 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 104, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 0 */ { kind: 'assign', file, line: 104, column: 33, text: 'isOwed := now', field: 'isOwed' },
   /* 1 */ { kind: 'assign', file, line: 105, column: 42, text: 'parents[revision] := parent', field: 'parents' },
   /* 2 */ { kind: 'if', file, line: 107, column: 8, text: 'revision not in acknowledged' },
   /* 3 */ { kind: 'assign', file, line: 108, column: 7, text: 'unawaited := unawaited + { n: (get(unawaited, n) ?? {}) + { revision } for n in unstored }', field: 'unawaited' },
@@ -747,7 +743,7 @@ const sitesOfChangesKept: readonly Site[] = [
   /* 6 */ { kind: 'when', file, line: 116, column: 10, text: 'not isOlder or lacks(new, (acknowledged - (get(unawaited, node) ?? {})) & changesIn(old))', reason: 'the acknowledgement rests on other disks' },
   /* 7 */ { kind: 'assert', file, line: 118, column: 27, text: 'not isOlder' },
   /* 8 */ { kind: 'assert', file, line: 119, column: 23, text: 'preserved' },
-  /* 9 */ { kind: 'assert', file, line: 122, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 9 */ { kind: 'assert', file, line: 122, column: 25, text: 'not isOwed or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -759,7 +755,7 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: RevisionShape } },
       durable: false,
     },
-    { name: 'intersecting', shape: { kind: 'bool' }, durable: false },
+    { name: 'isOwed', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfChangesKept,
   react: reactOfChangesKept,
@@ -776,7 +772,7 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   state: rulesOfChangesKept.state,
   timers: [],
   receives: [],
-  hears: [QuorumsIntersectShape, RevisedShape, AcknowledgedShape, SupersededShape, InForceShape, UnrecordedShape],
+  hears: [ChangesOwedShape, RevisedShape, AcknowledgedShape, SupersededShape, InForceShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfChangesKept,
@@ -785,6 +781,108 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   initial: (context, kept) => firstState(rulesOfChangesKept, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfChangesKept, context, state, input, watch),
   quick: quickStep(rulesOfChangesKept, copyOfChangesKept),
+}
+
+export interface NoRevivalConfig {}
+
+export interface NoRevivalState {
+  readonly used: SortedMap<number, Revision>
+  readonly isOwed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type NoRevivalGiven = Given<NoRevivalConfig>
+type NoRevivalReading = Reading<NoRevivalConfig, NoRevivalState>
+type NoRevivalWork = Work<NoRevivalConfig, NoRevivalState>
+
+/** The state before `start`. */
+function freshOfNoRevival(): NoRevivalState {
+  return {
+    used: emptyMap<number, Revision>(),
+    isOwed: true,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfNoRevival(state: NoRevivalState): Open<NoRevivalState> {
+  return {
+    used: state.used,
+    isOwed: state.isOwed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfNoRevival(name: string): Reaction<NoRevivalWork> {
+  return match<string, Reaction<NoRevivalWork>>(name)
+    .with('start', () => () => {})
+    .with('ChangesOwed', () => (x, { body, at }) => onChangesOwedOfNoRevival(x, body as ChangesOwed, at))
+    .with('InForce', () => (x, { body, at }) => onInForceOfNoRevival(x, body as InForce, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+function onChangesOwedOfNoRevival(x: NoRevivalWork, { now }: ChangesOwed, node: NodeId): void {
+  const { state } = x
+  state.isOwed = x.wrote(0, now)
+}
+
+function onInForceOfNoRevival(x: NoRevivalWork, { ring, revision }: InForce, node: NodeId): void {
+  const { state } = x
+  x.assert(
+    1,
+    'neverRevived',
+    !state.isOwed ||
+      pairs(state.used).every(
+        ([seq, earlier]) => seq >= ring.seq || same(revision, earlier) || revision.ring.seq >= seq
+      ),
+  )
+  const key = ring.seq
+  state.used = x.wrote(2, put(state.used, key, revision))
+}
+
+const settingsOfNoRevival: Settings<NoRevivalConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfNoRevival: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 133, column: 33, text: 'isOwed := now', field: 'isOwed' },
+  /* 1 */ { kind: 'assert', file, line: 136, column: 7, text: 'not isOwed or forall seq, earlier in used: seq >= ring.seq or revision == earlier or revision.ring.seq >= seq' },
+  /* 2 */ { kind: 'assign', file, line: 137, column: 5, text: 'used[ring.seq] := revision', field: 'used' },
+]
+
+const rulesOfNoRevival: Rules<NoRevivalConfig, NoRevivalState> = {
+  state: [
+    { name: 'used', shape: { kind: 'map', key: { kind: 'int' }, of: RevisionShape }, durable: false },
+    { name: 'isOwed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfNoRevival,
+  react: reactOfNoRevival,
+  draft: (before, write) => produce<NoRevivalState, Open<NoRevivalState>>(before, write),
+}
+
+/** A ring with authority uses the revision of each earlier one, or a revision that was made since. */
+export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
+  kind: 'monitor',
+  name: 'NoRevival',
+  module: 'cluster/properties',
+  hash: $hashes['cluster/properties.NoRevival'],
+  config: settingsOfNoRevival.fields,
+  phases: [],
+  state: rulesOfNoRevival.state,
+  timers: [],
+  receives: [],
+  hears: [ChangesOwedShape, InForceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfNoRevival,
+  rules: rulesOfNoRevival,
+  configure: (self, given) => configure(settingsOfNoRevival, self, given),
+  initial: (context, kept) => firstState(rulesOfNoRevival, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfNoRevival, context, state, input, watch),
+  quick: quickStep(rulesOfNoRevival, copyOfNoRevival),
 }
 
 export interface FencedIsOffConfig {}
@@ -922,24 +1020,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 147, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 148, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 149, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 152, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 153, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 154, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 156, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 157, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 159, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 162, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 163, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 164, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 168, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 169, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 170, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 172, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 175, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 176, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 161, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 162, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 163, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 166, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 167, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 168, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 170, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 171, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 173, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 176, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 177, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 178, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 182, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 183, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 184, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 186, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 189, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 190, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -1078,7 +1176,7 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
 
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '208:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '222:48'), target))
 }
 
 function clear(x: ResetInTimeWork, machine: NodeId): void {
@@ -1094,15 +1192,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 201, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 202, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 191, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 191, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 195, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 196, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 199, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 205, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 208, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 215, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 216, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 205, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 205, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 209, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 210, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 213, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 219, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 222, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1214,9 +1312,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 237, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 239, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 240, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 251, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 253, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 254, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {

@@ -5,6 +5,7 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  among,
   append,
   concat,
   drop,
@@ -23,6 +24,7 @@ import {
   keysOf,
   last,
   mapValues,
+  meets,
   merge,
   only,
   pairs,
@@ -51,6 +53,21 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Authority,
+  type Claim,
+  ClaimShape,
+  type Partition,
+  type RingVerdict,
+  RingVerdictShape,
+  authorityOf,
+  couldActWithout,
+  heedingQuorum,
+  ignoresQuorum,
+  unchallenged,
+  verdictOn,
+  votesIn,
+} from '../cluster/authority.ts'
 import { type Content, type Edit, noEdits, tookEffect, withEditLogged } from '../cluster/edits.ts'
 import {
   type Naming,
@@ -61,6 +78,7 @@ import {
   type Rejection,
   agreedNames,
   allWitnessed,
+  displaced,
   keptIn,
   reconciled,
   rejections,
@@ -112,6 +130,7 @@ import {
   withMapping,
 } from '../cluster/messages.ts'
 import { type AmendNodes, AmendNodesShape, type RosterChanged, RosterChangedShape } from '../cluster/nodelist.ts'
+import { fencedRivals, knowsAuthority, undoesUsedChange } from '../cluster/previous-release.ts'
 import {
   type Acknowledged,
   AcknowledgedShape,
@@ -133,6 +152,12 @@ import {
   related,
   rightful,
 } from '../cluster/provenance.ts'
+import {
+  type HeirsChanged,
+  HeirsChangedShape,
+  type HeirsFound,
+  HeirsFoundShape,
+} from '../cluster/replication/claims.ts'
 import {
   type CommitStateLoaded,
   CommitStateLoadedShape,
@@ -178,7 +203,6 @@ import {
   type StoredChecked,
   StoredCheckedShape,
   isQuorumOf,
-  votesIn,
 } from '../cluster/replication/storage.ts'
 import {
   type CommitState,
@@ -193,11 +217,14 @@ import {
 import { withNodesChanged } from '../cluster/roster.ts'
 import { oldestProtocol, protocolVersion } from '../cluster/versions.ts'
 import { $hashes } from '../hashes.ts'
+import { usesUnfencing } from '../policy/unpack/options.ts'
 import type { NameValueSet, Rule, Value } from '../policy/values.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
   RegularShape,
+  type RenewRing,
+  RenewRingShape,
   type Ring,
   RingShape,
   type SyncDone,
@@ -206,8 +233,12 @@ import {
   TransitionalShape,
 } from '../totem/types.ts'
 import {
+  type AuthorityChanged,
+  AuthorityChangedShape,
   type QuorumChanged,
   QuorumChangedShape,
+  type SetExpectedVotes,
+  SetExpectedVotesShape,
   type Tally,
   TallyShape,
   type VotesCounted,
@@ -225,18 +256,19 @@ import {
  * configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
  * there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
  * `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
- * `cluster/replication/commits` excludes the unacknowledged changes that the cluster has since done without.
+ * `cluster/replication/commits` excludes the unacknowledged changes that the cluster has since done without, and
+ * `cluster/replication/claims` decides whether the ring may act on the result.
  *
  * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, and multicasts
  * `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's delivery of its
- * own message does not prove that any other node has delivered it. Changes of the configuration need quorum, and also wait for a
- * quorum of disks (see `cluster/replication/storage`).
+ * own message does not prove that any other node has delivered it. Changes of the configuration need `cluster/authority`, and also
+ * wait for a quorum of disks (see `cluster/replication/storage`).
  *
  * Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
  *
  * - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
  * See `PairChanges` and `ClusterLostDisk` (cluster/models/configuration-changes).
- * - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
+ * - Every later ring that acts has each acknowledged change (`neverMissed`). See cluster/models/authority.
  * - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
  * reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
  */
@@ -271,6 +303,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
+ * - `held`: it is an edit that waits until the ring has no rivals.
  * - `needsDisks`: the answer also waits for `RequestStored`. `storedBy` have sent that, and `unable` have sent `NotStored`.
  */
 export type Pending = Rec & {
@@ -279,6 +312,7 @@ export type Pending = Rec & {
   readonly revision: Revision | null
   readonly repeated: boolean
   readonly refused: boolean
+  readonly held: boolean
   readonly needsDisks: boolean
   readonly storedBy: SortedSet<NodeId>
   readonly unable: SortedSet<NodeId>
@@ -335,6 +369,7 @@ export const PendingShape: RecordShape = {
     { name: 'revision', shape: { kind: 'option', of: RevisionShape } },
     { name: 'repeated', shape: { kind: 'bool' } },
     { name: 'refused', shape: { kind: 'bool' } },
+    { name: 'held', shape: { kind: 'bool' } },
     { name: 'needsDisks', shape: { kind: 'bool' } },
     { name: 'storedBy', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'unable', shape: { kind: 'set', of: { kind: 'node' } } },
@@ -364,6 +399,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
 const CibSupplied$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
 const Announce$ = maker<Announce>('kind', 'word')
+const WaitOverridden$ = maker<ControllerMessage>('kind', 'ring')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
 const HasDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
@@ -371,7 +407,6 @@ const RevisionOffer$ = maker<ControllerMessage>('kind', 'ring', 'revision', 'ser
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
 const ProtocolAgreed$ = maker<ProtocolAgreed>('kind')
 const CibSync$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
-const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const Drain$ = maker<Drain>('kind')
 const RequestAnswered$ = maker<RequestAnswered>('kind', 'id', 'done')
 const Pending$ = maker<Pending>(
@@ -380,6 +415,7 @@ const Pending$ = maker<Pending>(
   'revision',
   'repeated',
   'refused',
+  'held',
   'needsDisks',
   'storedBy',
   'unable',
@@ -395,6 +431,7 @@ const Naming$ = maker<Naming>('file', 'witnessed', 'established')
 const Introduction$ = maker<ControllerMessage>('kind', 'ring', 'naming', 'folder', 'revision')
 const TurnedAway$ = maker<TurnedAway>('kind', 'node', 'why')
 const CibWanted$ = maker<CibWanted>('kind')
+const IdInUse$ = maker<Rejection>('kind', 'name')
 const StateSetAside$ = maker<StateSetAside>('kind', 'revision', 'established')
 const NodesCorrected$ = maker<NodesCorrected>('kind', 'before', 'after', 'dropped')
 const Revised$ = maker<Revised>('kind', 'revision', 'parent')
@@ -409,9 +446,17 @@ const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
-const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
+const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict')
+const HeirsChanged$ = maker<HeirsChanged>('kind', 'heirs', 'revision')
+const Claim$ = maker<Claim>('hasState', 'isWitness', 'heirs', 'tally')
+const Claimed$ = maker<ControllerMessage>('kind', 'ring', 'claim')
+const Partition$ = maker<Partition>('members', 'nodes', 'ignoresQuorum', 'isFounding', 'claims')
+const MayAct$ = maker<Authority>('kind')
+const AuthorityChanged$ = maker<AuthorityChanged>('kind', 'ring', 'mayAct')
+const RenewRing$ = maker<RenewRing>('kind')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
+const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
 const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
 const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
@@ -435,13 +480,13 @@ export function digestOf(source: string): string {
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '106:13')
+    const h = valueAt(cluster.hosts, n, '110:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '107:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '111:5'), {
             permanent: concat(
               List.of<NameValueSet>(
                 NameValueSet$({
@@ -449,10 +494,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '108:84').permanent,
+              itemAt(cluster.cib.nodes, h, '112:84').permanent,
             ),
           }),
-          '107:5',
+          '111:5',
         ),
       }),
     })
@@ -576,11 +621,11 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 74, column: 8, text: 'recordedNames != {}' },
-  /* 1 */ { kind: 'assign', file, line: 76, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
-  /* 2 */ { kind: 'assign', file, line: 77, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
-  /* 3 */ { kind: 'assign', file, line: 78, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 4 */ { kind: 'assign', file, line: 79, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'recordedNames != {}' },
+  /* 1 */ { kind: 'assign', file, line: 78, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
+  /* 2 */ { kind: 'assign', file, line: 79, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
+  /* 3 */ { kind: 'assign', file, line: 80, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 4 */ { kind: 'assign', file, line: 81, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -635,6 +680,8 @@ export interface ReplicatorConfig {
 
 export interface ReplicatorState {
   readonly phase: ReplicatorPhase
+  /** The folder has been empty, and this node has not been in a quorate ring with the newest CIB since. */
+  readonly lacksState: boolean
   /** The current configuration, as a list of one. It is empty only during the first step. */
   readonly loaded: List<Configuration>
   /** The configurations of this node that lost a conflict, newest first. */
@@ -655,7 +702,7 @@ export interface ReplicatorState {
   readonly pending: SortedMap<number, Pending>
   /** For each member, the losing revisions that it preserves. */
   readonly conflicts: SortedMap<NodeId, List<Revision>>
-  /** The ring is quorate. */
+  /** The ring meets the first two conditions of `cluster/authority`. */
   readonly writable: boolean
   /** This node's disk. */
   readonly diskCondition: DiskCondition
@@ -667,6 +714,10 @@ export interface ReplicatorState {
   /** These two are as in `Naming`. While a ring acts, all its members have witnessed the same. */
   readonly established: boolean
   readonly witnessed: SortedMap<NodeId, NodeName>
+  /**
+   * The machines of the stored CIB whose ids have other names now, while a starting cluster does not know that they are off.
+   */
+  readonly presumed: SortedMap<NodeId, NodeName>
   readonly keptNames: SortedMap<NodeId, string>
   /** The members' introductions on this ring. */
   readonly namings: SortedMap<NodeId, Naming>
@@ -697,6 +748,14 @@ export interface ReplicatorState {
   /** What waits for a save on this ring, oldest first. */
   readonly unsavedRevisions: List<Revision>
   readonly unsavedRevocations: List<RequestKey>
+  readonly isWitness: boolean
+  /** This node has asked to shut down. The others may have recorded its shutdown, and would then not fence it. */
+  readonly isLeaving: boolean
+  readonly heirs: SortedSet<NodeId>
+  /** The members' claims on this ring, until it has chosen its configuration. */
+  readonly claims: SortedMap<NodeId, Claim>
+  /** Its `absentHeirs` lose each node that is found to be down. */
+  readonly ringVerdict: RingVerdict
   readonly armed: SortedSet<Named>
 }
 
@@ -708,6 +767,7 @@ type ReplicatorWork = Work<ReplicatorConfig, ReplicatorState>
 function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
   return {
     phase: 'Syncing',
+    lacksState: false,
     loaded: List.of<Configuration>(),
     discarded: List.of<Configuration>(),
     synced: Ring$({ rep: self, seq: 0 }),
@@ -726,6 +786,7 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     home: null,
     established: false,
     witnessed: emptyMap<NodeId, NodeName>(),
+    presumed: emptyMap<NodeId, NodeName>(),
     keptNames: emptyMap<NodeId, string>(),
     namings: emptyMap<NodeId, Naming>(),
     folders: emptyMap<NodeId, Provenance>(),
@@ -745,6 +806,11 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     uncommitted: List.of<Uncommitted>(),
     unsavedRevisions: List.of<Revision>(),
     unsavedRevocations: List.of<RequestKey>(),
+    isWitness: false,
+    isLeaving: false,
+    heirs: emptySet<NodeId>(),
+    claims: emptyMap<NodeId, Claim>(),
+    ringVerdict: unchallenged,
     armed: emptySet(),
   }
 }
@@ -753,6 +819,7 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
 function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
   return {
     phase: state.phase,
+    lacksState: state.lacksState,
     loaded: state.loaded,
     discarded: state.discarded,
     synced: state.synced,
@@ -771,6 +838,7 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     home: state.home,
     established: state.established,
     witnessed: state.witnessed,
+    presumed: state.presumed,
     keptNames: state.keptNames,
     namings: state.namings,
     folders: state.folders,
@@ -790,6 +858,11 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     uncommitted: state.uncommitted,
     unsavedRevisions: state.unsavedRevisions,
     unsavedRevocations: state.unsavedRevocations,
+    isWitness: state.isWitness,
+    isLeaving: state.isLeaving,
+    heirs: state.heirs,
+    claims: state.claims,
+    ringVerdict: state.ringVerdict,
     armed: state.armed,
   }
 }
@@ -820,6 +893,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
     .with('CommitStateLoaded', () => (x, { body }) => onCommitStateLoaded(x, body as CommitStateLoaded))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
+    .with('HeirsFound', () => (x, { body }) => onHeirsFound(x, body as HeirsFound))
+    .with('SetExpectedVotes', () => (x, { body }) => onSetExpectedVotes(x, body as SetExpectedVotes))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
@@ -833,6 +908,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
         'Introduction',
         'Hands',
         'CibSupplied',
+        'Claimed',
+        'WaitOverridden',
         'CommitOffer',
         'UncommittedInUse',
         'RevisionStored',
@@ -856,8 +933,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { state } = x
-  if (!x.asked(107, !same(tally, state.ringVotes))) return x.refuse(107) // no request depends on it
-  state.ringVotes = x.wrote(108, tally)
+  if (!x.asked(148, !same(tally, state.ringVotes))) return x.refuse(148) // no request depends on it
+  state.ringVotes = x.wrote(149, tally)
   recountDisks(x)
 }
 
@@ -865,12 +942,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(109, now !== state.diskCondition)) return x.refuse(109) // the value is unchanged
-  state.diskCondition = x.wrote(110, now)
-  if (x.asked(111, size(state.replicas) !== 0)) {
+  if (!x.asked(150, now !== state.diskCondition)) return x.refuse(150) // the value is unchanged
+  state.diskCondition = x.wrote(151, now)
+  if (x.asked(152, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(112, !full && state.phase === 'Accepting')) {
+  if (x.asked(153, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -881,26 +958,26 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
  */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(113, same(request.ring, state.synced))) return x.refuse(113) // the input is from an earlier ring
+  if (!x.asked(154, same(request.ring, state.synced))) return x.refuse(154) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(114, stored)
+  state.home = x.wrote(155, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(115, kept)
+  state.keptNames = x.wrote(156, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  state.hasQuorum = x.wrote(116, quorate)
+  state.hasQuorum = x.wrote(157, quorate)
   recordUse(x)
 }
 
@@ -908,7 +985,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    117,
+    158,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -917,21 +994,21 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(118, now)
+  state.description = x.wrote(159, now)
   keepNames(
     x,
     keepPairs(
       keepKeys(state.keptNames, keysOf(now.file.names)),
-      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:78:79').name === name2,
+      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:81:79').name === name2,
     ),
   )
-  if (x.asked(119, state.established)) {
+  if (x.asked(160, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    120,
+    161,
     has(state.namings, self) &&
-      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:80:28').file, ownFile(x, now)),
+      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
   )) {
     introduce(x)
   }
@@ -940,11 +1017,19 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (!x.asked(121, state.description !== null)) return x.refuse(121) // names are taken as given
-  state.witnessed = x.wrote(122, keepKeys(state.witnessed, roster.active))
+  if (x.asked(162, state.phase === 'Accepting')) {
+    noteAwake(x, roster.awake)
+  }
+  if (!x.asked(163, state.description !== null)) return x.refuse(163) // names are taken as given
+  state.presumed = x.wrote(164, keepKeys(state.presumed, roster.awake))
+  state.witnessed = x.wrote(
+    165,
+    keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
+  )
   // the cluster is starting, or its home is recorded
-  if (!x.asked(123, roster.quorate && roster.started && !state.established)) return x.refuse(123)
-  state.established = x.wrote(124, true)
+  if (!x.asked(166, roster.quorate && roster.started && !state.established)) return x.refuse(166)
+  state.established = x.wrote(167, true)
+  state.witnessed = x.wrote(168, merge(state.witnessed, state.presumed))
   recordHome(x)
 }
 
@@ -952,7 +1037,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(125, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(125)
+  if (!x.asked(169, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(169)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -973,8 +1058,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { state } = x
-  if (x.asked(126, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(127, alter(commit, { restored: true }))
+  if (x.asked(170, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(171, alter(commit, { restored: true }))
   }
 }
 
@@ -982,12 +1067,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(128, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(128)
+  if (!x.asked(172, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(172)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(129, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(130, drop(state.unsavedRevocations, 1))
+      if (x.asked(173, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(174, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -999,9 +1084,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(131, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(132, drop(state.unsavedRevisions, 1))
-        if (x.asked(133, stored)) {
+      if (x.asked(175, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(176, drop(state.unsavedRevisions, 1))
+        if (x.asked(177, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1015,21 +1100,55 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   }
 }
 
+/** spec/cluster/replication/claims.mu */
+function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: HeirsFound): void {
+  const { state } = x
+  if (x.asked(178, !state.lacksState && !older(revision(x), least2))) {
+    setHeirs(x, found)
+  }
+}
+
+/**
+ * By lowering the expected votes until the members have quorum, the operator declares that no absent node matters.
+ * (spec/cluster/replication/claims.mu)
+ */
+function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): void {
+  const { state } = x
+  if (!x.asked(179, state.ringVotes !== null)) return x.refuse(179) // the ring waits for no absent node
+  const tally = state.ringVotes
+  if (tally !== null) {
+    // the ring waits for no absent node
+    if (!x.asked(
+      180,
+      state.hasChosen && (!state.ringVerdict.hasNewest || state.ringVerdict.isContested),
+    )) return x.refuse(180)
+    // the operator still expects other nodes
+    if (!x.asked(
+      181,
+      expected === tally.total ||
+        expected > tally.total &&
+          expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:117:79'), tally.expected),
+    )) return x.refuse(181)
+    x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
+  } else {}
+}
+
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(134, stored !== null)) return x.refuse(134) // no CIB is stored, so the initial one applies
+  if (!x.asked(182, stored !== null)) return x.refuse(182) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(135, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(136, stored.discarded)
+    state.loaded = x.wrote(183, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(184, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(137, size(state.loaded) === 0)) return x.refuse(137) // a stored CIB was loaded
+  if (!x.asked(185, size(state.loaded) === 0)) return x.refuse(185) // a stored CIB was loaded
+  state.lacksState = x.wrote(186, true)
   state.loaded = x.wrote(
-    138,
+    187,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1044,32 +1163,34 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(139, 'Syncing')
+  x.become(188, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(140, 'Syncing')
-  state.synced = x.wrote(141, ring)
-  state.replicas = x.wrote(142, members)
-  state.offers = x.wrote(143, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(144, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(145, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(146, emptyMap<NodeId, DiskCondition>())
+  x.become(189, 'Syncing')
+  state.synced = x.wrote(190, ring)
+  state.replicas = x.wrote(191, members)
+  state.offers = x.wrote(192, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(193, emptyMap<NodeId, string>())
+  state.claims = x.wrote(194, emptyMap<NodeId, Claim>())
+  state.conflicts = x.wrote(195, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(196, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(147, isPerishable(p.order))) {
+    if (x.asked(197, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        148,
+        198,
         put(
           state.pending,
           id,
           alter(p, {
             waiting: null,
             repeated: p.order.kind === 'Revise',
+            held: false,
             storedBy: emptySet<NodeId>(),
             unable: emptySet<NodeId>(),
           }),
@@ -1081,11 +1202,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(149, same(ring, state.synced))) return x.refuse(149) // the input is from an earlier ring
-  if (x.asked(150, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(199, same(ring, state.synced))) return x.refuse(199) // the input is from an earlier ring
+  if (x.asked(200, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(151, config.comparesDigests)) {
+  if (x.asked(201, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1093,6 +1214,7 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }
   introduce(x)
   offerCommitState(x)
+  offerClaim(x)
   x.emit(Announce$({
     kind: 'Announce',
     word: RevisionOffer$({
@@ -1110,117 +1232,131 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(152, same(ring, state.synced))) {
-        state.digests = x.wrote(153, put(state.digests, from2, digest))
+      if (x.asked(202, same(ring, state.synced))) {
+        state.digests = x.wrote(203, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(154, same(ring2, state.synced))) {
+      if (x.asked(204, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          155,
+          205,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(156, subset(state.replicas, keysOf(state.offers)))) return x.refuse(156)
-        state.protocol = x.wrote(157, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '245:21'))
+        if (!x.asked(206, subset(state.replicas, keysOf(state.offers)))) return x.refuse(206)
+        state.protocol = x.wrote(207, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '254:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(158, state.protocol >= oldestProtocol)) return x.refuse(158)
+        if (!x.asked(208, state.protocol >= oldestProtocol)) return x.refuse(208)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(159, admitted && allHaveIt(x))) {
-          adopt(x, configuration(x), false)
-        } else if (x.asked(160, admitted && self === newest(x))) {
+        if (x.asked(209, admitted && allHaveIt(x))) {
+          adopt(x, configuration(x), self)
+        } else if (x.asked(210, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(161, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(211, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(162, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(212, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(163, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
-        adopt(x, given2, isForeignTo(x, from2))
+      if (x.asked(213, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+        adopt(x, given2, from2)
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(164, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(165, false)
+      if (x.asked(214, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(215, false)
         const complete = correct(x, given3, listedRingNodes(x))
-        adopt(x, complete, isForeignTo(x, from2))
+        adopt(x, complete, null)
+        break matched
+      }
+    }
+    if (msg.kind === 'Claimed') {
+      const { ring: ring6, claim } = msg
+      if (x.asked(216, same(ring6, state.synced))) {
+        state.claims = x.wrote(217, put(state.claims, from2, claim))
+        break matched
+      }
+    }
+    if (msg.kind === 'WaitOverridden') {
+      const { ring: ring7 } = msg
+      if (x.asked(218, same(ring7, state.synced))) {
+        overrideWait(x, from2)
         break matched
       }
     }
     if (msg.kind === 'CommitOffer') {
-      const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(166, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(167, put(state.commitOffers, from2, theirs3))
+      const { ring: ring8, commit: theirs3 } = msg
+      if (x.asked(219, same(ring8, state.synced))) {
+        state.commitOffers = x.wrote(220, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
-      const { ring: ring7 } = msg
-      if (x.asked(168, same(ring7, state.synced))) {
-        state.inUse = x.wrote(169, union(state.inUse, setOf<NodeId>([from2])))
+      const { ring: ring9 } = msg
+      if (x.asked(221, same(ring9, state.synced))) {
+        state.inUse = x.wrote(222, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
-      const { ring: ring8, revision: theirs4 } = msg
-      if (x.asked(170, same(ring8, state.synced) && state.phase === 'Accepting')) {
+      const { ring: ring10, revision: theirs4 } = msg
+      if (x.asked(223, same(ring10, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(171, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(224, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order } = msg
-      if (x.asked(172, state.phase === 'Accepting')) {
+      if (x.asked(225, state.phase === 'Accepting')) {
         apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(173, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(226, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
-      const { ring: ring9, asker: asker2, id: id3 } = msg
-      if (x.asked(174, isOwnRequest(x, ring9, asker2, id3))) {
+      const { ring: ring11, asker: asker2, id: id3 } = msg
+      if (x.asked(227, isOwnRequest(x, ring11, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
-      const { ring: ring10, asker: asker3, id: id4 } = msg
-      if (x.asked(175, isOwnRequest(x, ring10, asker3, id4))) {
+      const { ring: ring12, asker: asker3, id: id4 } = msg
+      if (x.asked(228, isOwnRequest(x, ring12, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
-      const { ring: ring11, condition } = msg
-      if (x.asked(176, same(ring11, state.synced))) {
+      const { ring: ring13, condition } = msg
+      if (x.asked(229, same(ring13, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1235,39 +1371,36 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(177, state.phase === 'Syncing')) {
+  if (x.asked(230, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(178, 'Accepting')
-  state.writable = x.wrote(179, quorate)
-  if (!x.asked(180, quorate)) return x.refuse(180) // nothing changes without quorum
-  state.served = x.wrote(181, true)
-  if (x.asked(182, revision(x).ring.seq === 0)) {
-    store(
-      x,
-      alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
-    )
+  const hadAuthority = mayAct(x)
+  x.become(231, 'Accepting')
+  state.writable = x.wrote(232, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  if (x.asked(233, state.writable)) {
+    state.served = x.wrote(234, true)
   }
-  storeCorrection(x)
-  reportRevision(x)
-  recountDisks(x)
-  x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
+  noteAuthority(x, hadAuthority)
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(183, !has(keysOf(state.pending), id))) return x.refuse(183) // the request is already pending
-  if (x.asked(184, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
-    x.emit(Drain$({ kind: 'Drain' }))
+  if (!x.asked(235, !has(keysOf(state.pending), id))) return x.refuse(235) // the request is already pending
+  if (x.asked(236, same(order, RequestShutdown$({ kind: 'Retire' })))) {
+    state.isLeaving = x.wrote(237, true)
+    state.isWitness = x.wrote(238, false)
+    if (x.asked(239, state.wantsCib)) {
+      x.emit(Drain$({ kind: 'Drain' }))
+    }
   }
-  if (x.asked(185, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(240, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    186,
+    241,
     put(
       state.pending,
       id,
@@ -1277,22 +1410,23 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
         revision: null,
         repeated: false,
         refused: false,
+        held: false,
         needsDisks: false,
         storedBy: emptySet<NodeId>(),
         unable: emptySet<NodeId>(),
       }),
     ),
   )
-  if (x.asked(187, state.phase === 'Accepting')) {
+  if (x.asked(242, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(188, isPerishable(order))) {
+  } else if (x.asked(243, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(189, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(244, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1340,7 +1474,7 @@ function submit(x: ReplicatorWork, id: number): void {
   const failing = setOf<NodeId>(
     pairs(state.sickDisks).filter(([n, condition]) => condition === 'Failing').map(([n, condition]) => n),
   )
-  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:94:11').order
+  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:96:11').order
   matched: {
     if (it.kind === 'Revise') {
       const { edit } = it
@@ -1348,7 +1482,7 @@ function submit(x: ReplicatorWork, id: number): void {
         2,
         !same(edit.content, Unchanged$({ kind: 'Unchanged' })) && !isQuorum(x, without(state.replicas, failing)),
       )) {
-        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:97:9'))
+        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:99:9'))
         break matched
       }
     }
@@ -1362,7 +1496,7 @@ function submit(x: ReplicatorWork, id: number): void {
 /** An earlier ring may have applied a repeated edit. (spec/cluster/replication/storage.mu) */
 function refuseForSpace(x: ReplicatorWork, id: number, node: NodeId): void {
   const { state } = x
-  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:103:76').repeated)
+  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:105:76').repeated)
 }
 
 /** spec/cluster/replication/storage.mu */
@@ -1391,9 +1525,9 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
       put(
         state.pending,
         id,
-        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:124:7'), {
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:126:7'), {
           storedBy: union(
-            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:124:31').storedBy,
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:126:31').storedBy,
             setOf<NodeId>([member]),
           ),
         }),
@@ -1405,9 +1539,9 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
       put(
         state.pending,
         id,
-        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:126:7'), {
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:128:7'), {
           unable: union(
-            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:126:29').unable,
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:128:29').unable,
             setOf<NodeId>([member]),
           ),
         }),
@@ -1418,7 +1552,7 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
     6,
     isQuorum(
       x,
-      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:128:28').unable),
+      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:130:28').unable),
     ),
   )) {
     answerIfDone(x, id)
@@ -1463,8 +1597,8 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
         ? differing
         : keepPairs(
             keepKeys(differing, keysOf(state.names)),
-            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:105:67').unnamed &&
-              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:105:88').name === name2,
+            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:111:67').unnamed &&
+              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:111:88').name === name2,
           ),
     )
   } else {}
@@ -1477,14 +1611,15 @@ function forgetIntroductions(x: ReplicatorWork): void {
   state.folders = x.wrote(14, emptyMap<NodeId, Provenance>())
   state.revisions = x.wrote(15, emptyMap<NodeId, Revision>())
   state.names = x.wrote(16, emptyMap<NodeId, NodeName>())
-  state.outsiders = x.wrote(17, emptySet<NodeId>())
-  state.wantsCib = x.wrote(18, false)
+  state.presumed = x.wrote(17, emptyMap<NodeId, NodeName>())
+  state.outsiders = x.wrote(18, emptySet<NodeId>())
+  state.wantsCib = x.wrote(19, false)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(19, state.description !== null)) return // names are taken as given
+  if (!x.asked(20, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const naming = Naming$({ file: ownFile(x, own), witnessed: state.witnessed, established: state.established })
@@ -1513,15 +1648,14 @@ function noteIntroduction(
   theirs: Revision,
 ): void {
   const { state } = x
-  state.namings = x.wrote(20, put(state.namings, member, naming))
-  if (x.asked(21, !has(state.folders, member))) {
-    state.folders = x.wrote(22, put(state.folders, member, folder))
-    state.revisions = x.wrote(23, put(state.revisions, member, theirs))
+  state.namings = x.wrote(21, put(state.namings, member, naming))
+  if (x.asked(22, !has(state.folders, member))) {
+    state.folders = x.wrote(23, put(state.folders, member, folder))
+    state.revisions = x.wrote(24, put(state.revisions, member, theirs))
   }
-  // the CIB cannot change now
-  if (!x.asked(24, state.phase === 'Accepting' && state.writable && identifies(x))) return
+  if (!x.asked(25, mayAct(x) && identifies(x))) return // the CIB cannot change now
   agreeOnNames(x, configuration(x).cluster)
-  if (x.asked(25, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
+  if (x.asked(26, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
     reviseCorrected(x, configuration(x))
   }
 }
@@ -1532,10 +1666,10 @@ function noteIntroduction(
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
-  if (x.asked(26, !identifies(x))) {
-    state.witnessed = x.wrote(27, dropKeys(state.witnessed, state.replicas))
+  if (x.asked(27, !identifies(x))) {
+    state.witnessed = x.wrote(28, dropKeys(state.witnessed, state.replicas))
     state.wantsCib = x.wrote(
-      28,
+      29,
       state.folders.values.some(one => one.holding === 'LostCib' || hasMoved(one)) &&
         state.offers.values.every(offer => offer.revision.ring.seq === 0),
     )
@@ -1544,23 +1678,23 @@ function admitMembers(x: ReplicatorWork): boolean {
     for (const [node, why] of pairs(rejected)) {
       x.emit(TurnedAway$({ kind: 'TurnedAway', node, why }))
     }
-    if (x.asked(29, has(rejected, self))) {
+    if (x.asked(30, has(rejected, self))) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
-    if (x.asked(30, size(rejected) !== 0)) {
+    if (x.asked(31, size(rejected) !== 0)) {
       return false
     }
-    state.witnessed = x.wrote(31, withAllKept(x, allWitnessed(state.namings)))
+    state.witnessed = x.wrote(32, withAllKept(x, allWitnessed(state.namings)))
     const listed = max(
       new List<number>(
         state.namings.values.map(
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:170:20',
+      'spec/cluster/replication/introductions.mu:177:20',
     )
     state.outsiders = x.wrote(
-      32,
+      33,
       without(
         state.replicas,
         rightful(
@@ -1571,20 +1705,56 @@ function admitMembers(x: ReplicatorWork): boolean {
       ),
     )
     state.offers = x.wrote(
-      33,
+      34,
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:172:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:179:45'),
         }),
       ),
     )
-    state.wantsCib = x.wrote(34, same(state.outsiders, state.replicas))
+    state.wantsCib = x.wrote(35, same(state.outsiders, state.replicas))
   }
-  if (x.asked(35, state.wantsCib)) {
+  if (x.asked(36, state.wantsCib)) {
     x.emit(CibWanted$({ kind: 'CibWanted' }))
   }
   return !state.wantsCib
+}
+
+/**
+ * No member of a starting cluster knows whether the machines of its CIB are off. Returns false if a newcomer has taken the id of one.
+ * (spec/cluster/replication/introductions.mu)
+ */
+function presumeActive(x: ReplicatorWork, cluster: Cluster): boolean {
+  const { self, state } = x
+  if (x.asked(
+    37,
+    !identifies(x) ||
+      !knowsAuthority(state.protocol) ||
+      same(state.outsiders, state.replicas) ||
+      revision(x).ring.seq === 0 ||
+      state.namings.values.some(m => m.established),
+  )) {
+    return true
+  }
+  agreeOnNames(x, cluster)
+  state.presumed = x.wrote(
+    38,
+    dropKeys(
+      displaced(mappingOf(cluster), state.names),
+      setOf<NodeId>(
+        pairs(dropKeys(state.folders, state.outsiders)).filter(([n, one]) => hasCib(one)).map(([n, one]) => n),
+      ),
+    ),
+  )
+  for (const [node, old] of pairs(keepKeys(state.presumed, state.replicas))) {
+    x.emit(TurnedAway$({ kind: 'TurnedAway', node, why: IdInUse$({ kind: 'IdInUse', name: old.name }) }))
+  }
+  if (x.asked(39, has(state.presumed, self))) {
+    x.emit(Drain$({ kind: 'Drain' }))
+  }
+  state.witnessed = x.wrote(40, dropKeys(state.witnessed, keysOf(state.presumed)))
+  return !meets(keysOf(state.presumed), state.replicas)
 }
 
 /**
@@ -1601,15 +1771,19 @@ function setAside(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(36, identifies(x))) return // the ring takes the CIB's names as given
+  if (!x.asked(41, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
-    37,
+    42,
     withAllKept(
       x,
-      agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
+      agreedNames(
+        merge(state.witnessed, state.presumed),
+        new List<NodelistFile>(state.namings.values.map(m => m.file)),
+        mappingOf(cluster),
+      ),
     ),
   )
-  state.joining = x.wrote(38, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  state.joining = x.wrote(43, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
 /** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu) */
@@ -1617,7 +1791,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
   noteKeptNames(x, now.cluster)
-  if (x.asked(39, !same(now, given2))) {
+  if (x.asked(44, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1649,7 +1823,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(40, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(45, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
@@ -1657,22 +1831,22 @@ function storeCorrection(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu */
 function storeCommitState(x: ReplicatorWork, now: CommitState): void {
   const { state } = x
-  if (!x.asked(41, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(42, now)
+  if (!x.asked(46, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(47, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(43, emptyMap<NodeId, CommitState>())
-  state.inUse = x.wrote(44, emptySet<NodeId>())
-  state.hasChosen = x.wrote(45, false)
-  state.reportedRevision = x.wrote(46, null)
-  state.storedRevisions = x.wrote(47, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(48, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(49, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(50, List.of<RequestKey>())
+  state.commitOffers = x.wrote(48, emptyMap<NodeId, CommitState>())
+  state.inUse = x.wrote(49, emptySet<NodeId>())
+  state.hasChosen = x.wrote(50, false)
+  state.reportedRevision = x.wrote(51, null)
+  state.storedRevisions = x.wrote(52, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(53, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(54, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(55, List.of<RequestKey>())
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -1680,7 +1854,7 @@ function offerCommitState(x: ReplicatorWork): void {
   const { state } = x
   const own = ownCommitState(x)
   if (x.asked(
-    51,
+    56,
     own.revision.epoch > 0 &&
       configuration(x).lineage.items.some(r => older(own.committed, r) && r.ring.seq < own.usedOn),
   )) {
@@ -1695,18 +1869,18 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.hasChosen = x.wrote(52, true)
+  state.hasChosen = x.wrote(57, true)
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(53, size(holders) === 0)) {
+  if (x.asked(58, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:121:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:122:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:112:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:113:17'),
       restored: states.items.some(one3 => one3.restored),
     })
-    for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), fencedRivals(x)).values) {
-      if (x.asked(54, older(merged.committed, one4.committed))) {
+    for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
+      if (x.asked(59, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1722,7 +1896,10 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(55, state.hasChosen && state.hasQuorum)) {
+  if (x.asked(
+    60,
+    state.hasChosen && state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x) && knowsAuthority(state.protocol)),
+  )) {
     const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored }))
   }
@@ -1732,17 +1909,17 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { state } = x
   // the revision is committed or reported
-  if (!x.asked(56, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
-  if (!x.asked(57, state.writable)) return // nothing is committed without quorum
+  if (!x.asked(61, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(62, state.writable)) return // nothing is committed without quorum
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(58, revision(x))
+  state.reportedRevision = x.wrote(63, revision(x))
   awaitRevision(x)
 }
 
 /** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(59, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(64, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1756,12 +1933,12 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
-  if (x.asked(60, order.kind === 'Revise' && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(61, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+  if (x.asked(65, order.kind === 'Revise' && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(66, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
     reportRevision(x)
-  } else if (x.asked(62, order.kind === 'Revise')) {
+  } else if (x.asked(67, order.kind === 'Revise')) {
     x.emit(CheckStored$({ kind: 'CheckStored', request }))
-  } else if (x.asked(63, revocationNeedsSave(x, order))) {
+  } else if (x.asked(68, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   }
 }
@@ -1769,7 +1946,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Clus
 /** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(64, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(69, put(state.storedRevisions, member, theirs))
   commitStored(x)
 }
 
@@ -1782,19 +1959,19 @@ function commitStored(x: ReplicatorWork): void {
       r => [r.epoch, r.ring.seq],
     ),
   )
-  if (!x.asked(65, last(candidates) !== null)) return // too few disks have a new revision
+  if (!x.asked(70, last(candidates) !== null)) return // too few disks have a new revision
   const stored = last(candidates)
   if (stored !== null) {
     // too few disks have a new revision
-    if (!x.asked(66, state.writable && !older(stored, ownCommitState(x).committed))) return
+    if (!x.asked(71, state.writable && !older(stored, ownCommitState(x).committed))) return
     storeCommitState(x, alter(ownCommitState(x), { committed: stored }))
     for (const one of state.uncommitted.items) {
-      if (x.asked(67, !older(stored, one.revision))) {
+      if (x.asked(72, !older(stored, one.revision))) {
         x.emit(CheckStored$({ kind: 'CheckStored', request: one.request }))
       }
     }
     state.uncommitted = x.wrote(
-      68,
+      73,
       new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(stored, one2.revision))),
     )
   } else {}
@@ -1803,14 +1980,14 @@ function commitStored(x: ReplicatorWork): void {
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(69, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(74, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(70, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(75, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -1823,137 +2000,295 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportStored(x, one.request, false)
   }
-  state.uncommitted = x.wrote(71, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(72, null)
+  state.uncommitted = x.wrote(76, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(77, null)
 }
 
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
+ * `sender` is the member that had it, or `None` if it is the operator's.
  * (spec/cluster/replication/adoption.mu)
  */
-function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
-  const { state } = x
+function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null): void {
+  const { self, state } = x
+  const foreign = isForeignTo(x, sender ?? self)
   const before2 = configuration(x)
-  if (x.asked(73, foreign)) {
+  if (x.asked(78, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(74, !same(given2, before2))) {
+  } else if (x.asked(79, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(75, conflict)) {
+    if (x.asked(80, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:39:45'),
+      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:42:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
   }
+  judgeRing(x, ringNodesOf(given2.cluster), sender !== null ? strangersTo(x, sender) : state.replicas)
   adoptCommitState(x)
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(76, size(state.discarded) !== 0)) {
+  if (x.asked(81, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
         kind: 'KeepsAside',
         revisions: new List<Revision>(
-          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:45:53')),
+          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:49:53')),
         ),
       }),
     }))
   }
-  state.founders = x.wrote(77, foundingNodes(x))
+  state.founders = x.wrote(82, foundingNodes(x))
+  const mayStay = presumeActive(x, given2.cluster)
+  if (!x.asked(83, mayStay)) return // a member has to leave first
   const now = correct(x, given2, state.founders)
+  let cluster: Cluster = effective(now)
+  if (x.asked(84, !state.ringVerdict.hasNewest)) {
+    cluster = alter(cluster, { cib: heedingQuorum(cluster.cib) })
+  }
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
     : redefined(before2, given2)
-  x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(now), changed }))
+  x.emit(Synchronized$({ kind: 'Synchronized', cluster, changed, verdict: state.ringVerdict }))
 }
 
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(78, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(85, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+}
+
+/** spec/cluster/replication/claims.mu */
+function setHeirs(x: ReplicatorWork, now: SortedSet<NodeId>): void {
+  const { state } = x
+  if (!x.asked(86, !same(now, state.heirs))) return // the value is unchanged
+  state.heirs = x.wrote(87, now)
+  x.emit(HeirsChanged$({ kind: 'HeirsChanged', heirs: state.heirs, revision: revision(x) }))
+}
+
+/** spec/cluster/replication/claims.mu */
+function forgetStanding(x: ReplicatorWork): void {
+  const { state } = x
+  state.lacksState = x.wrote(88, true)
+  state.isWitness = x.wrote(89, false)
+  setHeirs(x, emptySet<NodeId>())
+}
+
+/** spec/cluster/replication/claims.mu */
+function offerClaim(x: ReplicatorWork): void {
+  const { state } = x
+  if (!x.asked(90, state.ringVotes !== null)) return // it would change no verdict
+  const tally = state.ringVotes
+  if (tally !== null) {
+    if (!x.asked(91, !state.isWitness || areDispensable(x, state.replicas))) return // it would change no verdict
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: Claimed$({
+        kind: 'Claimed',
+        ring: state.synced,
+        claim: Claim$({ hasState: !state.lacksState, isWitness: state.isWitness, heirs: state.heirs, tally }),
+      }),
+    }))
+  } else {}
+}
+
+/**
+ * Runs when the ring has chosen its configuration. The `strangers` have come with a CIB of another origin, so their claims are void.
+ * (spec/cluster/replication/claims.mu)
+ */
+function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: SortedSet<NodeId>): void {
+  const { self, state } = x
+  if (x.asked(92, has(strangers, self))) {
+    forgetStanding(x)
+  }
+  const tally = state.ringVotes
+  if (tally !== null) {
+    for (const n of strangers.items) {
+      const theirs = given(get(state.claims, n), it => it !== null ? it.tally : tally)
+      state.claims = x.wrote(
+        93,
+        put(state.claims, n, Claim$({ hasState: false, isWitness: false, heirs: emptySet<NodeId>(), tally: theirs })),
+      )
+    }
+  } else {}
+  const partition = Partition$({
+    members: state.replicas,
+    nodes,
+    ignoresQuorum: ignores(x),
+    isFounding: same(strangers, state.replicas) || revision(x).ring.seq === 0,
+    claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
+  })
+  state.ringVerdict = x.wrote(94, verdictOn(partition))
+  state.claims = x.wrote(95, emptyMap<NodeId, Claim>())
+  if (x.asked(96, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
+    state.lacksState = x.wrote(97, false)
+    setHeirs(x, union(state.replicas, state.ringVerdict.absentHeirs))
+  } else if (x.asked(98, size(state.heirs) !== 0)) {
+    setHeirs(x, union(state.heirs, state.replicas))
+  }
+}
+
+/**
+ * Runs after each event of the controller. Of the members that shut down together, the last remains as the heir.
+ * (spec/cluster/replication/claims.mu)
+ */
+function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
+  const { state } = x
+  const before2 = authority(x)
+  const hasShrunk = !subset(state.ringVerdict.absentHeirs, awake)
+  state.ringVerdict = x.wrote(
+    99,
+    alter(state.ringVerdict, { absentHeirs: intersect(state.ringVerdict.absentHeirs, awake) }),
+  )
+  const staying = union(intersect(state.replicas, awake), state.ringVerdict.absentHeirs)
+  if (x.asked(100, state.writable && size(staying) !== 0)) {
+    setHeirs(x, staying)
+  }
+  if (x.asked(101, !same(authority(x), before2))) {
+    noteAuthority(x, same(before2, MayAct$({ kind: 'MayAct' })))
+  } else if (x.asked(102, hasShrunk)) {
+    recountDisks(x)
+  }
+}
+
+/** spec/cluster/replication/claims.mu */
+function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
+  const { state } = x
+  if (x.asked(103, mayAct(x) !== hadIt)) {
+    x.emit(AuthorityChanged$({ kind: 'AuthorityChanged', ring: state.synced, mayAct: mayAct(x) }))
+  }
+  if (x.asked(104, state.writable)) {
+    state.lacksState = x.wrote(105, false)
+  }
+  if (x.asked(106, mayAct(x) && !state.isLeaving)) {
+    state.isWitness = x.wrote(107, true)
+  }
+  if (x.asked(108, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
+    state.isWitness = x.wrote(109, false)
+  }
+  resumeRequests(x)
+}
+
+/** spec/cluster/replication/claims.mu */
+function overrideWait(x: ReplicatorWork, from2: NodeId): void {
+  const { self, state } = x
+  state.lacksState = x.wrote(110, false)
+  setHeirs(x, state.replicas)
+  state.ringVerdict = x.wrote(111, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
+  if (x.asked(112, from2 === self)) {
+    x.emit(RenewRing$({ kind: 'RenewRing' }))
+  }
 }
 
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(79, List.of<Configuration>(now))
+  state.loaded = x.wrote(113, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(80, state.phase === 'Accepting')) {
+  if (x.asked(114, state.phase === 'Accepting')) {
     reportRevision(x)
   }
+}
+
+/** Runs when the ring's authority has changed. */
+function resumeRequests(x: ReplicatorWork): void {
+  const { state } = x
+  if (!x.asked(115, !hasRivals(x))) return // nothing changes until they are down
+  for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
+    state.pending = x.wrote(116, put(state.pending, id2, alter(valueAt(state.pending, id2, '313:7'), { held: false })))
+    submit(x, id2)
+  }
+  if (!x.asked(117, state.writable)) return // nothing changes without quorum
+  if (x.asked(118, revision(x).ring.seq === 0)) {
+    store(
+      x,
+      alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
+    )
+  }
+  storeCorrection(x)
+  reportRevision(x)
+  recountDisks(x)
+  x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '319:52').order, base: 0 }),
+    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '345:52').order, base: 0 }),
   }))
 }
 
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
 function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: NodeId): void {
   const { self, state } = x
+  if (x.asked(119, order.kind === 'Revise' && hasRivals(x))) {
+    if (x.asked(120, from2 === self && has(keysOf(state.pending), id))) {
+      state.pending = x.wrote(121, put(state.pending, id, alter(valueAt(state.pending, id, '352:49'), { held: true })))
+    }
+    return
+  }
   const allowed = state.writable || !needsQuorum(order)
   let accepted: boolean = true as boolean
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(81, allowed)) {
+      if (x.asked(122, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(82, !granted)) {
+      if (x.asked(123, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(83, allowed)) {
+      if (x.asked(124, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(84, allowed)) {
+  if (x.asked(125, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(85, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(126, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    86,
-    put(state.pending, id, alter(valueAt(state.pending, id, '335:5'), { waiting: state.replicas })),
+    127,
+    put(state.pending, id, alter(valueAt(state.pending, id, '365:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    87,
-    put(state.pending, id, alter(valueAt(state.pending, id, '336:5'), { needsDisks: mustBeStored(x, order) })),
+    128,
+    put(state.pending, id, alter(valueAt(state.pending, id, '366:5'), { needsDisks: mustBeStored(x, order) })),
   )
-  if (x.asked(88, order.kind === 'Revise')) {
+  if (x.asked(129, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      89,
-      put(state.pending, id, alter(valueAt(state.pending, id, '337:29'), { revision: revision(x) })),
+      130,
+      put(state.pending, id, alter(valueAt(state.pending, id, '367:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    90,
-    put(state.pending, id, alter(valueAt(state.pending, id, '338:5'), { refused: !accepted })),
+    131,
+    put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { refused: !accepted })),
   )
-  if (x.asked(91, !accepted && !valueAt(state.pending, id, '341:29').repeated)) {
+  if (x.asked(132, !accepted && !valueAt(state.pending, id, '371:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(92, !allowed)) {
+  if (x.asked(133, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -1964,27 +2299,27 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(93, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(134, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(94, size(results) === 0)) {
+  if (x.asked(135, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(95, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(96, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(136, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(137, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(97, edit.resolves)) {
+  if (x.asked(138, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '369:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '399:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2000,7 +2335,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(98, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(139, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2010,14 +2345,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(99, valueAt(state.pending, id, '391:10').waiting !== null)) return
+  if (!x.asked(140, valueAt(state.pending, id, '421:10').waiting !== null)) return
   state.pending = x.wrote(
-    100,
+    141,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '392:5'), {
-        waiting: without(valueAt(state.pending, id, '392:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '422:5'), {
+        waiting: without(valueAt(state.pending, id, '422:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2026,9 +2361,9 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '396:15')
+  const one = valueAt(state.pending, id, '426:15')
   if (x.asked(
-    101,
+    142,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2038,19 +2373,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '404:32').refused
-  if (x.asked(102, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '434:32').refused
+  if (x.asked(143, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '406:11').revision
+  const made = valueAt(state.pending, id, '436:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(103, done2 && made.epoch > 0)) {
+      if (x.asked(144, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '409:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '409:61').storedBy)
+          unstored: valueAt(state.pending, id, '439:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '439:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2061,14 +2396,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(104, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(145, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(105, List.of<Configuration>())
-  state.conflicts = x.wrote(106, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(146, List.of<Configuration>())
+  state.conflicts = x.wrote(147, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2100,7 +2435,8 @@ function isMajority({ state }: ReplicatorReading, some: SortedSet<NodeId>): bool
 function areEnoughDisks(x: ReplicatorReading, stored: SortedSet<NodeId>, unable: SortedSet<NodeId>): boolean {
   const { state } = x
   return isQuorum(x, stored) &&
-    (isMajority(x, stored) || subset(state.replicas, union(union(stored, unable), keysOf(state.sickDisks))))
+    (isMajority(x, stored) || subset(state.replicas, union(union(stored, unable), keysOf(state.sickDisks)))) &&
+    (size(state.ringVerdict.absentHeirs) === 0 || !areDispensable(x, stored))
 }
 
 /**
@@ -2157,12 +2493,32 @@ function identifies({ state }: ReplicatorReading): boolean {
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:181:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:188:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:181:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:181:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:188:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:188:101'),
       ))
+}
+
+/**
+ * The members whose CIB does not have the origin of that of `sender`, such as a first CIB that a lone node has used.
+ * (spec/cluster/replication/introductions.mu)
+ */
+function strangersTo(x: ReplicatorReading, sender: NodeId): SortedSet<NodeId> {
+  const { state } = x
+  if (!identifies(x) || revision(x).ring.seq === 0) {
+    return emptySet<NodeId>()
+  }
+  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:193:18').cluster
+  return union(
+    state.outsiders,
+    setOf<NodeId>(
+      pairs(state.folders).filter(([n, one]) => origin !== '' && !among<string>(one.cluster, '', origin)).map(
+        ([n, one]) => n
+      ),
+    ),
+  )
 }
 
 /**
@@ -2230,14 +2586,17 @@ function ownCommitState(x: ReplicatorReading): CommitState {
 
 /**
  * Whether a member may have forgotten a later ring that did without the uncommitted revision of `holder`. That is no reason to undo
- * a change which a later ring is known to have used, unless it lacks a committed one.
- * (spec/cluster/replication/commits.mu)
+ * a change which a later ring is known to have used. (spec/cluster/replication/commits.mu)
  */
 function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holder: NodeId): boolean {
   return other.restored &&
-    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:85:33').revision) &&
-    !(has(state.inUse, holder) &&
-      same(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:86:54').committed))
+    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:86:33').revision) &&
+    (!has(state.inUse, holder) ||
+      undoesUsedChange(
+        state.protocol,
+        other,
+        valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:87:69'),
+      ))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2256,24 +2615,10 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   )
 }
 
-/**
- * Where quorums do not intersect, the sides of a split form rings with the same number, and both may change the CIB until one has
- * fenced the other. The survivor has acted on its own changes, so these members yield to it however many they have made.
- * (spec/cluster/replication/commits.mu)
- */
-function fencedRivals(x: ReplicatorReading): SortedSet<NodeId> {
+/** spec/cluster/replication/commits.mu */
+function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
-  const states = keepPairs(
-    dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x)),
-    (n, one) => one.revision.epoch > 0,
-  )
-  const survivors = setOf<Ring>(states.values.filter(one2 => !one2.restored).map(one2 => one2.revision.ring))
-  return setOf<NodeId>(
-    pairs(states).filter(
-      ([n2, one3]) => !has(survivors, one3.revision.ring) &&
-        survivors.items.some(ring => ring.seq === one3.revision.ring.seq)
-    ).map(([n2, one3]) => n2),
-  )
+  return fencedRivals(state.protocol, dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x)))
 }
 
 /**
@@ -2283,8 +2628,8 @@ function fencedRivals(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:110:11'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:111:45'))
+    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:101:21'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:102:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2320,7 +2665,7 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
     pairs(state.offers).every(
       ([n, offer]) => same(
         offer.revision,
-        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:11:56').revision,
+        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:12:56').revision,
       ) &&
         get(state.digests, n) === get(state.digests, self)
     )
@@ -2332,10 +2677,10 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
  */
 function newest(x: ReplicatorReading): NodeId {
   const { state } = x
-  const excluded = union(union(state.outsiders, withAbandonedChanges(x)), fencedRivals(x))
-  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:17:16')
+  const excluded = union(union(state.outsiders, withAbandonedChanges(x)), losersOfSplit(x))
+  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:18:16')
   for (const [n, offer] of pairs(dropKeys(state.offers, excluded))) {
-    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:19:19')
+    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:20:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -2344,12 +2689,41 @@ function newest(x: ReplicatorReading): NodeId {
   return best
 }
 
+/** spec/cluster/replication/claims.mu */
+function ignores(x: ReplicatorReading): boolean {
+  return ignoresQuorum(configuration(x).cluster.cib)
+}
+
+/** spec/cluster/replication/claims.mu */
+function authority({ state }: ReplicatorReading): Authority {
+  return authorityOf(state.writable, false, state.ringVerdict, state.ringVerdict.absentHeirs)
+}
+
+/** spec/cluster/replication/claims.mu */
+function mayAct(x: ReplicatorReading): boolean {
+  const { state } = x
+  return state.phase === 'Accepting' && same(authority(x), MayAct$({ kind: 'MayAct' }))
+}
+
+/** spec/cluster/replication/claims.mu */
+function hasRivals(x: ReplicatorReading): boolean {
+  return authority(x).kind === 'HasRivals'
+}
+
+/** Whether the nodes apart from `some` members could be quorate. (spec/cluster/replication/claims.mu) */
+function areDispensable(x: ReplicatorReading, some: SortedSet<NodeId>): boolean {
+  const { state } = x
+  const tally = state.ringVotes
+  if (tally !== null) return couldActWithout(some, ringNodesOf(configuration(x).cluster), tally, ignores(x))
+  return false
+}
+
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '177:39')
+  return itemAt(state.loaded, 0, '183:39')
 }
 
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '178:29').lineage, 0, '178:29')
+  return itemAt(itemAt(state.loaded, 0, '184:29').lineage, 0, '184:29')
 }
 
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
@@ -2363,7 +2737,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '417:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '447:55') })
 }
 
 /**
@@ -2392,200 +2766,256 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 82, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
-  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 86, column: 10, text: 'phase == Accepting', reason: 'no request waits for a quorum of disks' },
-  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 95, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
-  /* 3 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 123, column: 8, text: 'stored' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 124, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 126, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 128, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
-  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 95, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 5, text: 'keptNames := now', field: 'keptNames' },
-  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 101, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 131, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 5, text: 'names := {}', field: 'names' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 19 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 139, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 8, text: 'member not in folders' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 24 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
-  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 154, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 159, column: 8, text: 'not identifies()' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 160, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'self in rejected' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'rejected != {}' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 171, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 8, text: 'wantsCib' },
-  /* 36 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 226, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 227, column: 5, text: 'names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 228, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 243, column: 8, text: 'now != given' },
-  /* 40 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 263, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 55, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 56, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 74, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 115, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 118, column: 8, text: 'holders == []' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 135, column: 8, text: 'hasChosen and hasQuorum' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 57 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 147, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 149, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 153, column: 8, text: 'replicas == { self }' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 164, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 165, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 167, column: 15, text: 'order is Revise(_)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 169, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 175, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 183, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 66 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 183, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 187, column: 10, text: 'not older(stored, one.revision)' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 189, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 79 */ { kind: 'assign', file, line: 202, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 80 */ { kind: 'if', file, line: 204, column: 8, text: 'phase == Accepting' },
-  /* 81 */ { kind: 'where', file, line: 328, column: 26, text: 'allowed' },
-  /* 82 */ { kind: 'where', file, line: 330, column: 38, text: 'not granted' },
-  /* 83 */ { kind: 'if', file, line: 331, column: 15, text: 'allowed' },
-  /* 84 */ { kind: 'if', file, line: 333, column: 8, text: 'allowed' },
-  /* 85 */ { kind: 'when', file, line: 334, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 86 */ { kind: 'assign', file, line: 335, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 87 */ { kind: 'assign', file, line: 336, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 88 */ { kind: 'if', file, line: 337, column: 8, text: 'order is Revise(_)' },
-  /* 89 */ { kind: 'assign', file, line: 337, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 90 */ { kind: 'assign', file, line: 338, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 91 */ { kind: 'if', file, line: 341, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 92 */ { kind: 'if', file, line: 345, column: 8, text: 'not allowed' },
-  /* 93 */ { kind: 'if', file, line: 351, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 94 */ { kind: 'if', file, line: 356, column: 8, text: 'results == []' },
-  /* 95 */ { kind: 'if', file, line: 360, column: 8, text: 'edit.content == Unchanged' },
-  /* 96 */ { kind: 'if', file, line: 363, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 97 */ { kind: 'if', file, line: 366, column: 8, text: 'edit.resolves' },
-  /* 98 */ { kind: 'when', file, line: 383, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 99 */ { kind: 'when', file, line: 391, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 100 */ { kind: 'assign', file, line: 392, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 101 */ { kind: 'if', file, line: 397, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 102 */ { kind: 'if', file, line: 405, column: 8, text: 'decided and not done' },
-  /* 103 */ { kind: 'where', file, line: 407, column: 24, text: 'done and made.epoch > 0' },
-  /* 104 */ { kind: 'assign', file, line: 413, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 105 */ { kind: 'assign', file, line: 428, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 106 */ { kind: 'assign', file, line: 429, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 68, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 69, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 109 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 75, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 76, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 77, column: 8, text: 'replicas != {}' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 78, column: 8, text: 'not full and phase == Accepting' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 111, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 66, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 79, column: 8, text: 'established' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 121 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 123 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 5, text: 'established := true', field: 'established' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 191, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 49, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 50, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 129 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 131 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 134 */ { kind: 'when', file, line: 181, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 135 */ { kind: 'assign', file, line: 182, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 136 */ { kind: 'assign', file, line: 183, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 137 */ { kind: 'when', file, line: 187, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 138 */ { kind: 'assign', file, line: 188, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 139 */ { kind: 'assign', file, line: 209, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 140 */ { kind: 'assign', file, line: 211, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 141 */ { kind: 'assign', file, line: 212, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 142 */ { kind: 'assign', file, line: 213, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 143 */ { kind: 'assign', file, line: 214, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 144 */ { kind: 'assign', file, line: 215, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 145 */ { kind: 'assign', file, line: 216, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 146 */ { kind: 'assign', file, line: 217, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 147 */ { kind: 'if', file, line: 221, column: 10, text: 'isPerishable(p.order)' },
-  /* 148 */ { kind: 'assign', file, line: 224, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), storedBy: {}, unable: {} }', field: 'pending' },
-  /* 149 */ { kind: 'when', file, line: 229, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 150 */ { kind: 'if', file, line: 230, column: 8, text: 'diskCondition != Healthy' },
-  /* 151 */ { kind: 'if', file, line: 231, column: 8, text: 'config.comparesDigests' },
-  /* 152 */ { kind: 'where', file, line: 241, column: 37, text: 'ring == synced' },
-  /* 153 */ { kind: 'assign', file, line: 241, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 154 */ { kind: 'where', file, line: 242, column: 59, text: 'ring == synced' },
-  /* 155 */ { kind: 'assign', file, line: 243, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 156 */ { kind: 'when', file, line: 244, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 157 */ { kind: 'assign', file, line: 245, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 158 */ { kind: 'when', file, line: 246, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 159 */ { kind: 'if', file, line: 249, column: 12, text: 'admitted and allHaveIt()' },
-  /* 160 */ { kind: 'if', file, line: 251, column: 19, text: 'admitted and self == newest()' },
-  /* 161 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 162 */ { kind: 'where', file, line: 256, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 163 */ { kind: 'where', file, line: 262, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 164 */ { kind: 'where', file, line: 266, column: 38, text: 'ring == synced and wantsCib' },
-  /* 165 */ { kind: 'assign', file, line: 267, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 166 */ { kind: 'where', file, line: 271, column: 39, text: 'ring == synced' },
-  /* 167 */ { kind: 'assign', file, line: 271, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 168 */ { kind: 'where', file, line: 272, column: 36, text: 'ring == synced' },
-  /* 169 */ { kind: 'assign', file, line: 272, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 170 */ { kind: 'where', file, line: 273, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 171 */ { kind: 'assign', file, line: 274, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 172 */ { kind: 'where', file, line: 275, column: 44, text: 'phase == Accepting' },
-  /* 173 */ { kind: 'where', file, line: 276, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 174 */ { kind: 'where', file, line: 277, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 175 */ { kind: 'where', file, line: 278, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 176 */ { kind: 'where', file, line: 279, column: 40, text: 'ring == synced' },
-  /* 177 */ { kind: 'if', file, line: 288, column: 8, text: 'phase == Syncing' },
-  /* 178 */ { kind: 'assign', file, line: 291, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 179 */ { kind: 'assign', file, line: 292, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 180 */ { kind: 'when', file, line: 293, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 181 */ { kind: 'assign', file, line: 294, column: 5, text: 'served := true', field: 'served' },
-  /* 182 */ { kind: 'if', file, line: 296, column: 8, text: 'revision().ring.seq == 0' },
-  /* 183 */ { kind: 'when', file, line: 308, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 184 */ { kind: 'if', file, line: 309, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 185 */ { kind: 'if', file, line: 310, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 186 */ { kind: 'assign', file, line: 315, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 187 */ { kind: 'if', file, line: 316, column: 8, text: 'phase == Accepting' },
-  /* 188 */ { kind: 'if', file, line: 316, column: 50, text: 'isPerishable(order)' },
-  /* 189 */ { kind: 'assign', file, line: 321, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 84, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
+  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 88, column: 10, text: 'phase == Accepting', reason: 'no request waits for a quorum of disks' },
+  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 97, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
+  /* 3 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 125, column: 8, text: 'stored' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 126, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 128, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 130, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 101, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 102, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 138, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 139, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 5, text: 'names := {}', field: 'names' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 141, column: 5, text: 'presumed := {}', field: 'presumed' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 142, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 143, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 20 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 154, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 8, text: 'member not in folders' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 156, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 157, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 25 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 159, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 8, text: 'not identifies()' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 10, text: 'self in rejected' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 10, text: 'rejected != {}' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 178, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 179, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 180, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 182, column: 8, text: 'wantsCib' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 199, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or outsiders == replicas or revision().ring.seq == 0 or exists _, m in namings: m.established' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 208, column: 5, text: 'presumed := displaced(mappingOf(cluster), names) - { n for n, one in folders - outsiders where hasCib(one) }', field: 'presumed' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 210, column: 8, text: 'self in presumed' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 211, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 258, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 259, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 260, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 275, column: 8, text: 'now != given' },
+  /* 45 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 295, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 75, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 106, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 109, column: 8, text: 'holders == []' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 117, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 8, text: 'hasChosen and ringVerdict.hasNewest and (hasQuorum or ignores() and knowsAuthority(protocol))' },
+  /* 61 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 137, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 138, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 140, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'replicas == { self }' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 155, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 156, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 15, text: 'order is Revise(_)' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 166, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 70 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 71 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 178, column: 10, text: 'not older(stored, one.revision)' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 180, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 8, text: 'foreign' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 15, text: 'given != before' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 10, text: 'conflict' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 48, column: 8, text: 'discarded != []' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 51, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 56, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 60, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 48, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 49, column: 5, text: 'heirs := now', field: 'heirs' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 53, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'isWitness := false', field: 'isWitness' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas))', reason: 'it would change no verdict' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 40, text: 'not isWitness or areDispensable(replicas)', reason: 'it would change no verdict' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 65, column: 8, text: 'self in strangers' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 69, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 79, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 80, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 82, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 83, column: 7, text: 'lacksState := false', field: 'lacksState' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 85, column: 15, text: 'heirs != {}' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 94, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 96, column: 8, text: 'writable and staying != {}' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 8, text: 'authority() != before' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 99, column: 15, text: 'hasShrunk' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 105, column: 8, text: 'mayAct() != hadIt' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 106, column: 8, text: 'writable' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 19, text: 'lacksState := false', field: 'lacksState' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 107, column: 8, text: 'mayAct() and not isLeaving' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 107, column: 37, text: 'isWitness := true', field: 'isWitness' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 109, column: 70, text: 'isWitness := false', field: 'isWitness' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 122, column: 5, text: 'lacksState := false', field: 'lacksState' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 124, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 125, column: 8, text: 'from == self' },
+  /* 113 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 114 */ { kind: 'if', file, line: 211, column: 8, text: 'phase == Accepting' },
+  /* 115 */ { kind: 'when', file, line: 311, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 116 */ { kind: 'assign', file, line: 313, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 117 */ { kind: 'when', file, line: 316, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 118 */ { kind: 'if', file, line: 318, column: 8, text: 'revision().ring.seq == 0' },
+  /* 119 */ { kind: 'if', file, line: 351, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 120 */ { kind: 'if', file, line: 352, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 121 */ { kind: 'assign', file, line: 352, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 122 */ { kind: 'where', file, line: 358, column: 26, text: 'allowed' },
+  /* 123 */ { kind: 'where', file, line: 360, column: 38, text: 'not granted' },
+  /* 124 */ { kind: 'if', file, line: 361, column: 15, text: 'allowed' },
+  /* 125 */ { kind: 'if', file, line: 363, column: 8, text: 'allowed' },
+  /* 126 */ { kind: 'when', file, line: 364, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 127 */ { kind: 'assign', file, line: 365, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 128 */ { kind: 'assign', file, line: 366, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 129 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
+  /* 130 */ { kind: 'assign', file, line: 367, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 131 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 132 */ { kind: 'if', file, line: 371, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 133 */ { kind: 'if', file, line: 375, column: 8, text: 'not allowed' },
+  /* 134 */ { kind: 'if', file, line: 381, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 135 */ { kind: 'if', file, line: 386, column: 8, text: 'results == []' },
+  /* 136 */ { kind: 'if', file, line: 390, column: 8, text: 'edit.content == Unchanged' },
+  /* 137 */ { kind: 'if', file, line: 393, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 138 */ { kind: 'if', file, line: 396, column: 8, text: 'edit.resolves' },
+  /* 139 */ { kind: 'when', file, line: 413, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 140 */ { kind: 'when', file, line: 421, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 141 */ { kind: 'assign', file, line: 422, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 142 */ { kind: 'if', file, line: 427, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 143 */ { kind: 'if', file, line: 435, column: 8, text: 'decided and not done' },
+  /* 144 */ { kind: 'where', file, line: 437, column: 24, text: 'done and made.epoch > 0' },
+  /* 145 */ { kind: 'assign', file, line: 443, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 146 */ { kind: 'assign', file, line: 458, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 147 */ { kind: 'assign', file, line: 459, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 82, column: 8, text: 'established' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 5, text: 'established := true', field: 'established' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 223, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 172 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 173 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 175 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 45, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 179 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 181 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 117, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 182 */ { kind: 'when', file, line: 187, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 183 */ { kind: 'assign', file, line: 188, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 184 */ { kind: 'assign', file, line: 189, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 185 */ { kind: 'when', file, line: 193, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 186 */ { kind: 'assign', file, line: 194, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 187 */ { kind: 'assign', file, line: 195, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 188 */ { kind: 'assign', file, line: 216, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 189 */ { kind: 'assign', file, line: 218, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 190 */ { kind: 'assign', file, line: 219, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 191 */ { kind: 'assign', file, line: 220, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 192 */ { kind: 'assign', file, line: 221, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 193 */ { kind: 'assign', file, line: 222, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 194 */ { kind: 'assign', file, line: 223, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 195 */ { kind: 'assign', file, line: 224, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 196 */ { kind: 'assign', file, line: 225, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 197 */ { kind: 'if', file, line: 229, column: 10, text: 'isPerishable(p.order)' },
+  /* 198 */ { kind: 'assign', file, line: 232, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 199 */ { kind: 'when', file, line: 237, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 200 */ { kind: 'if', file, line: 238, column: 8, text: 'diskCondition != Healthy' },
+  /* 201 */ { kind: 'if', file, line: 239, column: 8, text: 'config.comparesDigests' },
+  /* 202 */ { kind: 'where', file, line: 250, column: 37, text: 'ring == synced' },
+  /* 203 */ { kind: 'assign', file, line: 250, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 204 */ { kind: 'where', file, line: 251, column: 59, text: 'ring == synced' },
+  /* 205 */ { kind: 'assign', file, line: 252, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 206 */ { kind: 'when', file, line: 253, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 207 */ { kind: 'assign', file, line: 254, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 208 */ { kind: 'when', file, line: 255, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 209 */ { kind: 'if', file, line: 258, column: 12, text: 'admitted and allHaveIt()' },
+  /* 210 */ { kind: 'if', file, line: 260, column: 19, text: 'admitted and self == newest()' },
+  /* 211 */ { kind: 'assign', file, line: 263, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 212 */ { kind: 'where', file, line: 265, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 213 */ { kind: 'where', file, line: 271, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 214 */ { kind: 'where', file, line: 275, column: 38, text: 'ring == synced and wantsCib' },
+  /* 215 */ { kind: 'assign', file, line: 276, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 216 */ { kind: 'where', file, line: 280, column: 34, text: 'ring == synced' },
+  /* 217 */ { kind: 'assign', file, line: 280, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 218 */ { kind: 'where', file, line: 281, column: 34, text: 'ring == synced' },
+  /* 219 */ { kind: 'where', file, line: 282, column: 39, text: 'ring == synced' },
+  /* 220 */ { kind: 'assign', file, line: 282, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 221 */ { kind: 'where', file, line: 283, column: 36, text: 'ring == synced' },
+  /* 222 */ { kind: 'assign', file, line: 283, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 223 */ { kind: 'where', file, line: 284, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 224 */ { kind: 'assign', file, line: 285, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 225 */ { kind: 'where', file, line: 286, column: 44, text: 'phase == Accepting' },
+  /* 226 */ { kind: 'where', file, line: 287, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 227 */ { kind: 'where', file, line: 288, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 228 */ { kind: 'where', file, line: 289, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 229 */ { kind: 'where', file, line: 290, column: 40, text: 'ring == synced' },
+  /* 230 */ { kind: 'if', file, line: 299, column: 8, text: 'phase == Syncing' },
+  /* 231 */ { kind: 'assign', file, line: 303, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 232 */ { kind: 'assign', file, line: 304, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
+  /* 233 */ { kind: 'if', file, line: 305, column: 8, text: 'writable' },
+  /* 234 */ { kind: 'assign', file, line: 305, column: 19, text: 'served := true', field: 'served' },
+  /* 235 */ { kind: 'when', file, line: 330, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 236 */ { kind: 'if', file, line: 331, column: 8, text: 'order == RequestShutdown' },
+  /* 237 */ { kind: 'assign', file, line: 332, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 238 */ { kind: 'assign', file, line: 333, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 239 */ { kind: 'if', file, line: 334, column: 10, text: 'wantsCib' },
+  /* 240 */ { kind: 'if', file, line: 336, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 241 */ { kind: 'assign', file, line: 341, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 242 */ { kind: 'if', file, line: 342, column: 8, text: 'phase == Accepting' },
+  /* 243 */ { kind: 'if', file, line: 342, column: 50, text: 'isPerishable(order)' },
+  /* 244 */ { kind: 'assign', file, line: 347, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   state: [
+    { name: 'lacksState', shape: { kind: 'bool' }, durable: true },
     { name: 'loaded', shape: { kind: 'list', of: ConfigurationShape }, durable: false },
     { name: 'discarded', shape: { kind: 'list', of: ConfigurationShape }, durable: false },
     { name: 'synced', shape: RingShape, durable: false },
@@ -2608,6 +3038,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'home', shape: { kind: 'option', of: HomeShape }, durable: false },
     { name: 'established', shape: { kind: 'bool' }, durable: false },
     { name: 'witnessed', shape: { kind: 'map', key: { kind: 'node' }, of: NodeNameShape }, durable: false },
+    { name: 'presumed', shape: { kind: 'map', key: { kind: 'node' }, of: NodeNameShape }, durable: false },
     { name: 'keptNames', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
     { name: 'namings', shape: { kind: 'map', key: { kind: 'node' }, of: NamingShape }, durable: false },
     { name: 'folders', shape: { kind: 'map', key: { kind: 'node' }, of: ProvenanceShape }, durable: false },
@@ -2627,6 +3058,11 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'uncommitted', shape: { kind: 'list', of: UncommittedShape }, durable: false },
     { name: 'unsavedRevisions', shape: { kind: 'list', of: RevisionShape }, durable: false },
     { name: 'unsavedRevocations', shape: { kind: 'list', of: RequestKeyShape }, durable: false },
+    { name: 'isWitness', shape: { kind: 'bool' }, durable: false },
+    { name: 'isLeaving', shape: { kind: 'bool' }, durable: false },
+    { name: 'heirs', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'claims', shape: { kind: 'map', key: { kind: 'node' }, of: ClaimShape }, durable: false },
+    { name: 'ringVerdict', shape: RingVerdictShape, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
@@ -2645,6 +3081,8 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | SupplyCib
     | CommitStateLoaded
     | SaveEnded
+    | HeirsFound
+    | SetExpectedVotes
     | CibLoaded
     | FirstCib
     | Transitional
@@ -2671,15 +3109,18 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Superseded
     | Discarded
     | Synchronized
+    | HeirsChanged
+    | AuthorityChanged
+    | RenewRing
     | SaveCib
+    | InForce
     | ApplyRequest
     | Stale
     | Acknowledged
     | RequestAnswered
     | Reconfigured
     | Loaded
-    | ProtocolAgreed
-    | InForce,
+    | ProtocolAgreed,
   messages: never,
 }> = {
   kind: 'machine',
@@ -2703,6 +3144,8 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SupplyCibShape,
     CommitStateLoadedShape,
     SaveEndedShape,
+    HeirsFoundShape,
+    SetExpectedVotesShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -2732,7 +3175,11 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,
+    HeirsChangedShape,
+    AuthorityChangedShape,
+    RenewRingShape,
     SaveCibShape,
+    InForceShape,
     ApplyRequestShape,
     StaleShape,
     AcknowledgedShape,
@@ -2740,7 +3187,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     ReconfiguredShape,
     LoadedShape,
     ProtocolAgreedShape,
-    InForceShape,
   ],
   sites: sitesOfReplicator,
   rules: rulesOfReplicator,

@@ -5,6 +5,7 @@ import {
   concat,
   drop,
   dropKeys,
+  emptySet,
   given,
   has,
   indices,
@@ -49,7 +50,7 @@ export const NodeMappingShape: RecordShape = {
   ],
 }
 
-const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active')
+const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active', 'awake')
 const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 
 /** The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed. */
@@ -76,6 +77,7 @@ export function rosterOf(
         ),
       ),
     ),
+    awake: emptySet<NodeId>(),
   })
 }
 

@@ -51,7 +51,7 @@ export const IncompatibleShape: RecordShape = {
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /** Increment this whenever the messages or the decisions derived from them change. */
-export const protocolVersion: number = 11
+export const protocolVersion: number = 12
 
 /** The version of the previous release. */
 export const oldestProtocol: number = 11

@@ -13,7 +13,7 @@ import { type Flag, FlagShape, type Ring, RingShape } from '../totem/types.ts'
  */
 
 const file = 'spec/votequorum/messages.mu'
-const { int, sum } = partialOps(file)
+const { div, int, sum } = partialOps(file)
 
 /** auto_tie_breaker and auto_tie_breaker_node. */
 export type TieBreaker =
@@ -103,6 +103,7 @@ export type QuorumChanged = Rec & {
 /**
  * The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the
  * member that the `tieBreaker` selects. A tally does not name that member, because passing on its id would break the symmetry of nodes.
+ * All nodes together have the `listed` votes, and no partition can be quorate unless its nodes have at least the `fewest`.
  */
 export type Tally = Rec & {
   readonly votes: SortedMap<NodeId, number>
@@ -110,6 +111,8 @@ export type Tally = Rec & {
   readonly quorum: number
   readonly expected: number
   readonly tieBreaker: TieBreaker
+  readonly listed: number
+  readonly fewest: number
 }
 
 /** It precedes each `QuorumChanged`, and also follows each recount between two synchronisations. */
@@ -216,6 +219,16 @@ export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly nam
  * - `Synchronised`: it waits until `Sync` (totem/sync) synchronises the votequorum service. `Sync` also signals the end of the exchange.
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
+
+/**
+ * From `cluster/replication`, on a node with a CIB: the partition has gained or lost the right to act (see `cluster/authority`). No ring
+ * has that right at first.
+ */
+export type AuthorityChanged = Rec & {
+  readonly kind: 'AuthorityChanged'
+  readonly ring: Ring
+  readonly mayAct: boolean
+}
 
 export const TieBreakerShape: EnumShape = {
   kind: 'enum',
@@ -352,6 +365,8 @@ export const TallyShape: RecordShape = {
     { name: 'quorum', shape: { kind: 'int' } },
     { name: 'expected', shape: { kind: 'int' } },
     { name: 'tieBreaker', shape: TieBreakerShape },
+    { name: 'listed', shape: { kind: 'int' } },
+    { name: 'fewest', shape: { kind: 'int' } },
   ],
 }
 
@@ -518,12 +533,19 @@ export const SpeakingShape: EnumShape = {
   cases: [{ name: 'AtOnce', fields: [] }, { name: 'InTurn', fields: [] }, { name: 'Synchronised', fields: [] }],
 }
 
+export const AuthorityChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'AuthorityChanged',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'mayAct', shape: { kind: 'bool' } }],
+}
+
 export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
 
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '97:48')
+  return sum(votes.values, '106:48')
 }
 
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
@@ -535,7 +557,7 @@ export function membersOf(known: SortedMap<NodeId, NodeRecord>): SortedMap<NodeI
 }
 
 export function votesOf(known: SortedMap<NodeId, NodeRecord>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '101:49')
+  return sum(membersOf(known).values.map(s => s.votes), '110:49')
 }
 
 /**
@@ -546,7 +568,7 @@ export function votesOfDevice(s: Settings_): number | null {
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '108:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '117:81')) : null
 }
 
 /**
@@ -556,13 +578,29 @@ export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '115:8',
+      '124:8',
     )
+}
+
+/** The votes of all nodes, without those of a device. */
+export function listedVotes(s: Settings_): number {
+  return Math.max(nodelistVotes(s.votes), int(expectedOf(s) - (votesOfDevice(s) ?? 0), '131:64'))
+}
+
+/**
+ * The votes that a partition's nodes need if the device or the tie-breaker favours it. Its `quorum` may still be the configured one.
+ */
+export function fewestVotes(s: Settings_, quorum: number, tieBreaker: TieBreaker): number {
+  const needed = int(
+    Math.min(quorum, int(div(expectedOf(s), 2, '135:28') + 1, '135:28')) - (votesOfDevice(s) ?? 0),
+    '135:16',
+  )
+  return Math.max(1, tieBreaker.kind === 'Off' ? needed : Math.min(needed, div(expectedOf(s), 2, '136:67')))
 }
 
 /** Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes. */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '128:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '146:20') >= 2)
 }

@@ -11,7 +11,7 @@
 /// 4. Release 0.4.2 let the CIB's name of a node differ from the nodelist's, and constraints and fence devices use the former. Such a
 ///    node keeps that name for as long as the nodelist's stays as it is (`KeptNames`).
 ///
-/// The first rule rests on the members' memory. After all of them have restarted, a machine that no nodelist has must be off.
+/// The first rule rests on the members' memory. After all of them have restarted, it holds for each machine of the stored CIB (`displaced`).
 
 use cluster/nodelist: Roster
 use cluster/roster: NodeMapping
@@ -108,6 +108,17 @@ fn agreedNames(witnessed: NodeNames, files: list<NodelistFile>, cib: NodeMapping
 /// The ids to which a nodelist gives another name than the CIB.
 fn misnamed(cib: NodeMapping, names: NodeNames): set<Node> =
   { n for n, one in names & keys(cib.hosts) where not one.unnamed and keyOf(cib.nodes[cib.hosts[n]]) != one.key }
+
+/// The machines of a CIB that have lost their id to another name, and have no other id.
+fn displaced(cib: NodeMapping, names: NodeNames): NodeNames {
+  let listed = { one.key for _, one in names }
+  let entries = { n: cib.nodes[cib.hosts[n]] for n in misnamed(cib, names) }
+  return {
+    n: names[n] with { name: entry.name, key: keyOf(entry) }
+    for n, entry in entries
+    where keyOf(entry) not in listed and isSatellite(entry) == names[n].satellite
+  }
+}
 
 /// The nodes whose entry a correction would rename, although it belongs to their id alone.
 fn renamable(cib: NodeMapping, names: NodeNames): KeptNames {

@@ -21,7 +21,15 @@ type Snapshot = { ring: Ring, listing: Listing, delisted: set<Node>, entry: Node
 
 /// The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
 /// resources. `active` holds the nodes that were seen and may run some, even unmanaged ones. `started`: the startup wait is over.
-type Roster = { quorate: bool, started: bool = true, names: map<Node, text>, gone: set<Node>, active: set<Node> = {} }
+/// `awake` is as in `cluster/authority`, and a ring with rivals does not count as `quorate`.
+type Roster = {
+  quorate: bool,
+  started: bool = true,
+  names: map<Node, text>,
+  gone: set<Node>,
+  active: set<Node> = {},
+  awake: set<Node> = {}
+}
 
 /// The reason why a node cannot be added to the CIB or removed from it yet. `Mismatch`: the members' files disagree about it.
 /// `Unlisted`, `NameTaken`: it has joined, but is not listed or has another node's name. `StillOnline`, `Unclean`: it is delisted, but is

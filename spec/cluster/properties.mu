@@ -68,14 +68,14 @@ monitor NoFailedPlan {
 
 /// The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
 /// operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
-/// reported. `InForce`: a quorate ring acts on a configuration.
+/// reported. `InForce`: a ring has gained the authority to act on a configuration.
 signal Revised(revision: Revision, parent: Revision)
 /// It has not waited for the disks of the `unstored` members, so these count as members that may have missed the change.
 signal Acknowledged(revision: Revision, unstored: set<Node> = {})
 signal Superseded(old: Revision, new: Revision, preserved: bool)
 signal InForce(ring: Ring, revision: Revision)
-/// Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
-signal QuorumsIntersect(always: bool)
+/// From the environment: whether it can tell that no assumption of this guarantee has been broken. Traces do not show that.
+signal ChangesOwed(now: bool)
 
 monitor ChangesKept {
   state {
@@ -83,7 +83,7 @@ monitor ChangesKept {
     acknowledged: set<Revision> = {}
     /// By node, the acknowledged changes that did not wait for its disk.
     unawaited: map<Node, set<Revision>> = {}
-    intersecting: bool = false
+    isOwed: bool = false
   }
 
   fn changesIn(revision: Revision): set<Revision> {
@@ -101,7 +101,7 @@ monitor ChangesKept {
     return exists c in changes - known: no r in known - keys(parents): r.epoch > c.epoch
   }
 
-  on QuorumsIntersect(always: now) at node { intersecting := now }
+  on ChangesOwed(now) at node { isOwed := now }
   on Revised(revision, parent) at node { parents[revision] := parent }
   on Acknowledged(revision, unstored) at node {
     if revision not in acknowledged {
@@ -119,9 +119,23 @@ monitor ChangesKept {
     assert loserKept: preserved
   }
   on InForce(ring, revision) at node {
-    assert neverMissed: not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })
+    assert neverMissed: not isOwed or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })
   }
   on Unrecorded at node { ignore "`lacks` allows for unknown revisions" }
+}
+
+/// A ring with authority uses the revision of each earlier one, or a revision that was made since.
+monitor NoRevival {
+  state {
+    used: map<int, Revision> = {}
+    isOwed: bool = true
+  }
+  on ChangesOwed(now) at node { isOwed := now }
+  on InForce(ring, revision) at node {
+    assert neverRevived:
+      not isOwed or forall seq, earlier in used: seq >= ring.seq or revision == earlier or revision.ring.seq >= seq
+    used[ring.seq] := revision
+  }
 }
 
 // ---------------------------------------------------------------- 3. A fenced node stays off or isolated

@@ -36,7 +36,16 @@ type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists 
 signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
 /// The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the
 /// member that the `tieBreaker` selects. A tally does not name that member, because passing on its id would break the symmetry of nodes.
-type Tally = { votes: map<Node, int>, total: int, quorum: int, expected: int, tieBreaker: TieBreaker }
+/// All nodes together have the `listed` votes, and no partition can be quorate unless its nodes have at least the `fewest`.
+type Tally = {
+  votes: map<Node, int>,
+  total: int,
+  quorum: int,
+  expected: int,
+  tieBreaker: TieBreaker,
+  listed: int,
+  fewest: int
+}
 /// It precedes each `QuorumChanged`, and also follows each recount between two synchronisations.
 signal VotesCounted(tally: Tally)
 /// The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
@@ -118,6 +127,15 @@ fn expectedOf(s: Settings): int =
         Some(d) => if d.votes == None then votesOfDevice(s) ?? 0 else 0
       }
 
+/// The votes of all nodes, without those of a device.
+fn listedVotes(s: Settings): int = max(nodelistVotes(s.votes), expectedOf(s) - (votesOfDevice(s) ?? 0))
+
+/// The votes that a partition's nodes need if the device or the tie-breaker favours it. Its `quorum` may still be the configured one.
+fn fewestVotes(s: Settings, quorum: int, tieBreaker: TieBreaker): int {
+  let needed = min(quorum, expectedOf(s) div 2 + 1) - (votesOfDevice(s) ?? 0)
+  return max(1, if tieBreaker is Off then needed else min(needed, expectedOf(s) div 2))
+}
+
 /// Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
 fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
   None => false
@@ -135,3 +153,7 @@ fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
 /// - `InTurn`: it waits for `SyncTurn` from a model's abstract membership (`views`), and may receive other members' `NodeInfo` first.
 /// - `Synchronised`: it waits until `Sync` (totem/sync) synchronises the votequorum service. `Sync` also signals the end of the exchange.
 type Speaking = AtOnce | InTurn | Synchronised
+
+/// From `cluster/replication`, on a node with a CIB: the partition has gained or lost the right to act (see `cluster/authority`). No ring
+/// has that right at first.
+signal AuthorityChanged(ring: Ring, mayAct: bool)

@@ -28,9 +28,9 @@
 
 use totem/types: Ring, Flag, Multicast, Deliver, Regular, Leave
 use totem/sync: Turn, SyncTurn, Activate
-use votequorum/messages: Tally, VotesCounted, TieBreaker, Device, Settings, Promises, NodeRecord, RingQuorum, VoteCount,
-  QuorumChanged, QuorumReported, NodeListChanged, ExpectedVotesChanged, nodelistVotes, membersOf, votesOf,
-  votesOfDevice, expectedOf, deviceFits, Speaking
+use votequorum/messages: fewestVotes, listedVotes, Tally, VotesCounted, TieBreaker, Device, Settings, Promises,
+  NodeRecord, RingQuorum, VoteCount, QuorumChanged, QuorumReported, NodeListChanged, ExpectedVotesChanged,
+  nodelistVotes, membersOf, votesOf, votesOfDevice, expectedOf, deviceFits, Speaking
 
 machine Votequorum {
   config {
@@ -269,7 +269,10 @@ machine Votequorum {
       total: total(),
       quorum: quorum,
       expected: highestExpected(),
-      tieBreaker: tieBreaker()
+      tieBreaker: tieBreaker(),
+      listed: listedVotes(settings),
+      fewest: if lastManActive or config.allowDownscale or pair() then 1
+      else fewestVotes(settings, quorum, tieBreaker())
     )
 
   routine announce() {

@@ -61,12 +61,12 @@ import {
   ControllerMessageShape,
 } from '../../cluster/messages.ts'
 import {
+  type ChangesOwed,
+  ChangesOwedShape,
   type PoweredOff,
   PoweredOffShape,
   type PoweredOn,
   PoweredOnShape,
-  type QuorumsIntersect,
-  QuorumsIntersectShape,
 } from '../../cluster/properties.ts'
 import { read } from '../../cluster/stacks.ts'
 import { $hashes } from '../../hashes.ts'
@@ -404,14 +404,14 @@ const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const Ready$ = maker<Ready>('kind', 'ring')
-const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
+const ChangesOwed$ = maker<ChangesOwed>('kind', 'now')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 const Switch$ = maker<Switch>('kind', 'node')
 const Off$ = maker<TieBreaker>('kind')
-const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'tieBreaker')
+const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'tieBreaker', 'listed', 'fewest')
 const VotesCounted$ = maker<VotesCounted>('kind', 'tally')
 const DaemonExited$ = maker<DaemonExited>('kind')
 
@@ -1075,6 +1075,8 @@ export interface RoomPortConfig {
   readonly quorum: number
   /** The number of members that must have been in one ring before there is quorum, as with `wait_for_all`. */
   readonly all: number
+  /** The number of nodes, if it follows from neither of these. */
+  readonly nodes: number
   /** A ring with this node has quorum whatever its size. */
   readonly tieBreaker: NodeId | null
   /** Otherwise the daemon waits for `JoinRing`. */
@@ -1232,7 +1234,7 @@ function onFormed(x: RoomPortWork, { ring, members, along }: Formed): void {
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   x.send(Ready$({ kind: 'Ready', ring }), config.room)
   if (x.asked(15, ring.seq === 1)) {
-    x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: config.quorum > 1 }))
+    x.emit(ChangesOwed$({ kind: 'ChangesOwed', now: true }))
   }
 }
 
@@ -1250,7 +1252,7 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
       members,
       total: votes,
       quorum: config.quorum,
-      expected: int(int(2 * config.quorum, '368:19') - 1, '368:19'),
+      expected: int(int(2 * config.quorum, '370:19') - 1, '370:19'),
     }),
   )
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
@@ -1282,7 +1284,7 @@ function onSurveys(x: RoomPortWork, { node }: Surveys): void {
 function onFailCall(x: RoomPortWork, { acts }: FailCall): void {
   const { state } = x
   if (!x.asked(20, size(state.fenceCalls) !== 0)) return x.refuse(20) // no call is in flight
-  const node = min(state.fenceCalls, '402:16')
+  const node = min(state.fenceCalls, '406:16')
   state.fenceCalls = x.wrote(21, without(state.fenceCalls, setOf<NodeId>([node])))
   x.cancel(tells(node))
   if (x.asked(22, !acts)) {
@@ -1357,7 +1359,7 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
     state.ringVerdict = x.wrote(1, now)
   }
   if (x.asked(2, now.quorate && state.isRevoted)) {
-    x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: false }))
+    x.emit(ChangesOwed$({ kind: 'ChangesOwed', now: false }))
   }
   x.emit(VotesCounted$({
     kind: 'VotesCounted',
@@ -1367,6 +1369,10 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
       quorum: now.quorum,
       expected: now.expected,
       tieBreaker: Off$({ kind: 'Off' }),
+      listed: config.nodes > 0
+        ? config.nodes
+        : Math.max(config.all, int(int(2 * config.quorum, '389:76') - 1, '389:76')),
+      fewest: config.tieBreaker === null ? config.quorum : int(config.quorum - 1, '390:70'),
     }),
   }))
   x.emit(QuorumChanged$({
@@ -1396,6 +1402,7 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     { name: 'room', shape: { kind: 'node' }, optional: false },
     { name: 'quorum', shape: { kind: 'int' }, optional: false },
     { name: 'all', shape: { kind: 'int' }, optional: true },
+    { name: 'nodes', shape: { kind: 'int' }, optional: true },
     { name: 'tieBreaker', shape: { kind: 'option', of: { kind: 'node' } }, optional: true },
     { name: 'joinsAtStart', shape: { kind: 'bool' }, optional: true },
     { name: 'slow', shape: { kind: 'bool' }, optional: true },
@@ -1407,6 +1414,7 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
   ],
   defaults: {
     all: () => 0,
+    nodes: () => 0,
     tieBreaker: () => null,
     joinsAtStart: () => true,
     slow: () => false,
@@ -1420,38 +1428,38 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 378, column: 8, text: 'config.general' },
-  /* 1 */ { kind: 'assign', file, line: 378, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
-  /* 2 */ { kind: 'if', file, line: 379, column: 8, text: 'now.quorate and isRevoted' },
-  /* 3 */ { kind: 'assign', file, line: 430, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 4 */ { kind: 'when', file, line: 441, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 5 */ { kind: 'if', file, line: 328, column: 8, text: 'config.joinsAtStart' },
-  /* 6 */ { kind: 'assign', file, line: 333, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 7 */ { kind: 'if', file, line: 337, column: 8, text: 'not config.general' },
-  /* 8 */ { kind: 'when', file, line: 340, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
-  /* 9 */ { kind: 'when', file, line: 340, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
-  /* 10 */ { kind: 'when', file, line: 344, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 11 */ { kind: 'if', file, line: 345, column: 8, text: 'transitional' },
-  /* 12 */ { kind: 'when', file, line: 349, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 13 */ { kind: 'assign', file, line: 351, column: 5, text: 'current := ring', field: 'current' },
-  /* 14 */ { kind: 'assign', file, line: 352, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
-  /* 15 */ { kind: 'if', file, line: 355, column: 8, text: 'ring.seq == 1' },
-  /* 16 */ { kind: 'when', file, line: 358, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 17 */ { kind: 'assign', file, line: 360, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 18 */ { kind: 'assign', file, line: 374, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
-  /* 19 */ { kind: 'if', file, line: 393, column: 8, text: 'config.general' },
-  /* 20 */ { kind: 'when', file, line: 401, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
-  /* 21 */ { kind: 'assign', file, line: 403, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 22 */ { kind: 'if', file, line: 405, column: 8, text: 'not acts' },
-  /* 23 */ { kind: 'if', file, line: 409, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 24 */ { kind: 'if', file, line: 410, column: 10, text: 'config.general' },
-  /* 25 */ { kind: 'assign', file, line: 410, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
-  /* 26 */ { kind: 'if', file, line: 411, column: 10, text: 'config.lagging' },
-  /* 27 */ { kind: 'if', file, line: 412, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 28 */ { kind: 'when', file, line: 424, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 29 */ { kind: 'when', file, line: 425, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
-  /* 30 */ { kind: 'if', file, line: 426, column: 8, text: 'config.slow' },
-  /* 31 */ { kind: 'if', file, line: 436, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'if', file, line: 380, column: 8, text: 'config.general' },
+  /* 1 */ { kind: 'assign', file, line: 380, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
+  /* 2 */ { kind: 'if', file, line: 381, column: 8, text: 'now.quorate and isRevoted' },
+  /* 3 */ { kind: 'assign', file, line: 434, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 4 */ { kind: 'when', file, line: 445, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 5 */ { kind: 'if', file, line: 330, column: 8, text: 'config.joinsAtStart' },
+  /* 6 */ { kind: 'assign', file, line: 335, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 7 */ { kind: 'if', file, line: 339, column: 8, text: 'not config.general' },
+  /* 8 */ { kind: 'when', file, line: 342, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
+  /* 9 */ { kind: 'when', file, line: 342, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
+  /* 10 */ { kind: 'when', file, line: 346, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 11 */ { kind: 'if', file, line: 347, column: 8, text: 'transitional' },
+  /* 12 */ { kind: 'when', file, line: 351, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 13 */ { kind: 'assign', file, line: 353, column: 5, text: 'current := ring', field: 'current' },
+  /* 14 */ { kind: 'assign', file, line: 354, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
+  /* 15 */ { kind: 'if', file, line: 357, column: 8, text: 'ring.seq == 1' },
+  /* 16 */ { kind: 'when', file, line: 360, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 17 */ { kind: 'assign', file, line: 362, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 18 */ { kind: 'assign', file, line: 376, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
+  /* 19 */ { kind: 'if', file, line: 397, column: 8, text: 'config.general' },
+  /* 20 */ { kind: 'when', file, line: 405, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
+  /* 21 */ { kind: 'assign', file, line: 407, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 22 */ { kind: 'if', file, line: 409, column: 8, text: 'not acts' },
+  /* 23 */ { kind: 'if', file, line: 413, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 24 */ { kind: 'if', file, line: 414, column: 10, text: 'config.general' },
+  /* 25 */ { kind: 'assign', file, line: 414, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
+  /* 26 */ { kind: 'if', file, line: 415, column: 10, text: 'config.lagging' },
+  /* 27 */ { kind: 'if', file, line: 416, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 28 */ { kind: 'when', file, line: 428, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 29 */ { kind: 'when', file, line: 429, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
+  /* 30 */ { kind: 'if', file, line: 430, column: 8, text: 'config.slow' },
+  /* 31 */ { kind: 'if', file, line: 440, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1480,7 +1488,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | CallFenceAgent
     | Kill
     | ReadyToExit,
-  emits: QuorumsIntersect
+  emits: ChangesOwed
     | VotesCounted
     | QuorumChanged
     | FenceAgentResult
@@ -1521,7 +1529,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   ],
   sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
-    QuorumsIntersectShape,
+    ChangesOwedShape,
     VotesCountedShape,
     QuorumChangedShape,
     FenceAgentResultShape,

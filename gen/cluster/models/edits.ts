@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptySet, size, take } from '../../../src/core/ops.ts'
+import { emptyMap, emptySet, size, take } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -33,6 +33,7 @@ import {
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { bare } from '../../cluster/models/cibs.ts'
+import { type Roster, type RosterChanged, RosterChangedShape } from '../../cluster/nodelist.ts'
 import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
 import { type NoSpace, NoSpaceShape } from '../../cluster/replication/storage.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
@@ -66,6 +67,8 @@ export const VerdictShape: EnumShape = {
 
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
 const Serving$ = maker<Serving>('kind', 'quorate')
+const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active', 'awake')
+const RosterChanged$ = maker<RosterChanged>('kind', 'roster')
 const Rewritten$ = maker<Content>('kind', 'source')
 const EditDescription$ = maker<EditDescription>('at', 'summary', 'undo', 'bytes')
 const Edit$ = maker<Edit>('token', 'base', 'content', 'changed', 'resolves', 'remark', 'bytes')
@@ -78,6 +81,7 @@ export interface WriterConfig {
 
 export interface WriterState {
   readonly hasQuorum: boolean
+  readonly present: SortedSet<NodeId>
   readonly read: List<Revision>
   /** The nodes that made the edits of the stored configuration. */
   readonly authors: List<NodeId>
@@ -94,6 +98,7 @@ type WriterWork = Work<WriterConfig, WriterState>
 function fresh(): WriterState {
   return {
     hasQuorum: false,
+    present: emptySet<NodeId>(),
     read: List.of<Revision>(),
     authors: List.of<NodeId>(),
     baseEpoch: null,
@@ -106,6 +111,7 @@ function fresh(): WriterState {
 function copy(state: WriterState): Open<WriterState> {
   return {
     hasQuorum: state.hasQuorum,
+    present: state.present,
     read: state.read,
     authors: state.authors,
     baseEpoch: state.baseEpoch,
@@ -119,7 +125,7 @@ function react(name: string): Reaction<WriterWork> {
   return match<string, Reaction<WriterWork>>(name)
     .with('start', () => x => onStart(x))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
-    .with('Synchronized', () => x => onSynchronized(x))
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .with('Write', () => x => onWrite(x))
     .with('Stale', () => x => onStale(x))
@@ -133,27 +139,39 @@ function onStart(x: WriterWork): void {
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: bare(config.count) }))
 }
 
-function onQuorumChanged(x: WriterWork, { quorate }: QuorumChanged): void {
+function onQuorumChanged(x: WriterWork, { quorate, members }: QuorumChanged): void {
   const { state } = x
   state.hasQuorum = x.wrote(0, quorate)
+  state.present = x.wrote(1, members)
 }
 
-function onSynchronized(x: WriterWork): void {
+function onSynchronized(x: WriterWork, { verdict: ofRing }: Synchronized): void {
   const { state } = x
-  x.emit(Serving$({ kind: 'Serving', quorate: state.hasQuorum }))
+  x.emit(Serving$({ kind: 'Serving', quorate: state.hasQuorum && ofRing.hasNewest }))
+  x.emit(RosterChanged$({
+    kind: 'RosterIs',
+    roster: Roster$({
+      quorate: false,
+      started: true,
+      names: emptyMap<NodeId, string>(),
+      gone: emptySet<NodeId>(),
+      active: emptySet<NodeId>(),
+      awake: state.present,
+    }),
+  }))
 }
 
 function onSaveCib(x: WriterWork, { stored }: SaveCib): void {
   const { state } = x
-  state.read = x.wrote(1, take(stored.current.lineage, 1))
-  state.authors = x.wrote(2, new List<NodeId>(stored.current.edits.history.items.map(e => e.origin)))
+  state.read = x.wrote(2, take(stored.current.lineage, 1))
+  state.authors = x.wrote(3, new List<NodeId>(stored.current.edits.history.items.map(e => e.origin)))
 }
 
 function onWrite(x: WriterWork): void {
   const { self, state } = x
   // it has written, or has nothing to edit
-  if (!x.asked(3, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(3)
-  state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '40:23').epoch)
+  if (!x.asked(4, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(4)
+  state.baseEpoch = x.wrote(5, itemAt(state.read, 0, '48:23').epoch)
   const content = Rewritten$({ kind: 'Rewritten', source: self === 1 ? 'first' : 'second' })
   const remark = EditDescription$({ at: 0, summary: '', undo: '', bytes: 0 })
   x.emit(SubmitRequest$({
@@ -163,7 +181,7 @@ function onWrite(x: WriterWork): void {
       kind: 'Revise',
       edit: Edit$({
         token: '',
-        base: itemAt(state.read, 0, '46:37'),
+        base: itemAt(state.read, 0, '54:37'),
         content,
         changed: emptySet<string>(),
         resolves: false,
@@ -176,20 +194,20 @@ function onWrite(x: WriterWork): void {
 
 function onStale(x: WriterWork): void {
   const { state } = x
-  state.verdict = x.wrote(5, 'Outdated')
+  state.verdict = x.wrote(6, 'Outdated')
 }
 
 function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
   const { state } = x
-  if (x.asked(6, refused)) {
-    state.verdict = x.wrote(7, 'Refused')
+  if (x.asked(7, refused)) {
+    state.verdict = x.wrote(8, 'Refused')
   }
 }
 
 function onRequestAnswered(x: WriterWork, { done: done2 }: RequestAnswered): void {
   const { state } = x
-  if (x.asked(8, state.verdict === 'Open')) {
-    state.verdict = x.wrote(9, done2 ? 'Written' : 'Unconfirmed')
+  if (x.asked(9, state.verdict === 'Open')) {
+    state.verdict = x.wrote(10, done2 ? 'Written' : 'Unconfirmed')
   }
 }
 
@@ -202,21 +220,23 @@ const settings: Settings<WriterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 32, column: 31, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 1 */ { kind: 'assign', file, line: 35, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
-  /* 2 */ { kind: 'assign', file, line: 36, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
-  /* 3 */ { kind: 'when', file, line: 39, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
-  /* 4 */ { kind: 'assign', file, line: 40, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
-  /* 5 */ { kind: 'assign', file, line: 50, column: 14, text: 'verdict := Outdated', field: 'verdict' },
-  /* 6 */ { kind: 'if', file, line: 52, column: 8, text: 'refused' },
-  /* 7 */ { kind: 'assign', file, line: 52, column: 18, text: 'verdict := Refused', field: 'verdict' },
-  /* 8 */ { kind: 'if', file, line: 55, column: 8, text: 'verdict == Open' },
-  /* 9 */ { kind: 'assign', file, line: 55, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
+  /* 0 */ { kind: 'assign', file, line: 35, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 1 */ { kind: 'assign', file, line: 36, column: 5, text: 'present := members', field: 'present' },
+  /* 2 */ { kind: 'assign', file, line: 43, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
+  /* 3 */ { kind: 'assign', file, line: 44, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
+  /* 4 */ { kind: 'when', file, line: 47, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
+  /* 5 */ { kind: 'assign', file, line: 48, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
+  /* 6 */ { kind: 'assign', file, line: 58, column: 14, text: 'verdict := Outdated', field: 'verdict' },
+  /* 7 */ { kind: 'if', file, line: 60, column: 8, text: 'refused' },
+  /* 8 */ { kind: 'assign', file, line: 60, column: 18, text: 'verdict := Refused', field: 'verdict' },
+  /* 9 */ { kind: 'if', file, line: 63, column: 8, text: 'verdict == Open' },
+  /* 10 */ { kind: 'assign', file, line: 63, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
 ]
 
 const rules: Rules<WriterConfig, WriterState> = {
   state: [
     { name: 'hasQuorum', shape: { kind: 'bool' }, durable: false },
+    { name: 'present', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'read', shape: { kind: 'list', of: RevisionShape }, durable: false },
     { name: 'authors', shape: { kind: 'list', of: { kind: 'node' } }, durable: false },
     { name: 'baseEpoch', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
@@ -227,10 +247,12 @@ const rules: Rules<WriterConfig, WriterState> = {
   draft: (before, write) => produce<WriterState, Open<WriterState>>(before, write),
 }
 
-/** Submits one edit of the revision that its node has stored. It also stands in for the controller. */
+/**
+ * Submits one edit of the revision that its node has stored. It also stands in for a controller with fencing switched off.
+ */
 export const Writer: Machine<WriterConfig, WriterState, {
   hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | RequestAnswered,
-  emits: FirstCib | Serving | SubmitRequest,
+  emits: FirstCib | Serving | RosterChanged | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -252,7 +274,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
     RequestAnsweredShape,
   ],
   sends: [],
-  emits: [FirstCibShape, ServingShape, SubmitRequestShape],
+  emits: [FirstCibShape, ServingShape, RosterChangedShape, SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -29,6 +29,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { unchallenged } from '../../cluster/authority.ts'
 import {
   type AwaitReset,
   AwaitResetShape,
@@ -191,7 +192,7 @@ const Departing$ = maker<Departing>('kind', 'vacant')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
+const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict')
 const MemberStatus$ = maker<MemberStatus>(
   'quorate',
   'fresh',
@@ -303,7 +304,7 @@ function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   state.reported = x.wrote(8, emptySet<NodeId>())
   x.emit(MulticastMessage$({
     kind: 'CastWord',
-    payload: ClockTick$({ kind: 'Ticks', now: int(state.seq + 1, '66:51') }),
+    payload: ClockTick$({ kind: 'Ticks', now: int(state.seq + 1, '67:51') }),
   }))
 }
 
@@ -325,7 +326,7 @@ function onDeliverMessage(x: WatchdogPeersWork, { payload, from: from2 }: Delive
         kind: 'AwaitsReset',
         ring,
         node,
-        time: div(int(time * int(100 - config.drift, '101:63'), '101:55'), int(100 + config.drift, '101:88'), '101:55'),
+        time: div(int(time * int(100 - config.drift, '102:63'), '102:55'), int(100 + config.drift, '102:88'), '102:55'),
       }),
       from: from2,
     }))
@@ -341,7 +342,7 @@ function onDeliverMessage(x: WatchdogPeersWork, { payload, from: from2 }: Delive
 
 function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
   const { self, state } = x
-  if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '112:45'))) {
+  if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '113:45'))) {
     x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
   }
 }
@@ -363,9 +364,9 @@ function propose(x: WatchdogPeersWork, number2: number): void {
   const { state } = x
   state.proposals = x.wrote(0, append(state.proposals, number2))
   if (!x.asked(1, size(state.proposals) === size(state.view))) return // not all have proposed one
-  state.seq = x.wrote(2, max(state.proposals, '71:12'))
+  state.seq = x.wrote(2, max(state.proposals, '72:12'))
   state.proposals = x.wrote(3, List.of<number>())
-  install(x, Ring$({ rep: min(state.view, '73:23'), seq: state.seq }), state.view)
+  install(x, Ring$({ rep: min(state.view, '74:23'), seq: state.seq }), state.view)
 }
 
 function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): void {
@@ -383,6 +384,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     kind: 'Synchronized',
     cluster: withTimeout(config.all, config.timeout),
     changed: emptySet<string>(),
+    verdict: unchallenged,
   }))
   const report = MemberStatus$({
     quorate: true,
@@ -419,21 +421,21 @@ const settingsOfWatchdogPeers: Settings<WatchdogPeersConfig> = {
 }
 
 const sitesOfWatchdogPeers: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'proposals := append(proposals, number)', field: 'proposals' },
-  /* 1 */ { kind: 'when', file, line: 70, column: 10, text: 'size(proposals) == size(view)', reason: 'not all have proposed one' },
-  /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'seq := max(proposals)', field: 'seq' },
-  /* 3 */ { kind: 'assign', file, line: 72, column: 5, text: 'proposals := []', field: 'proposals' },
-  /* 4 */ { kind: 'assign', file, line: 76, column: 5, text: 'seen := seen + { n: ring.seq for n in members & { 1 } }', field: 'seen' },
-  /* 5 */ { kind: 'assign', file, line: 59, column: 15, text: 'deaf := true', field: 'deaf' },
-  /* 6 */ { kind: 'when', file, line: 63, column: 10, text: 'not deaf', reason: 'it stays on its ring' },
-  /* 7 */ { kind: 'assign', file, line: 64, column: 5, text: 'view := members', field: 'view' },
-  /* 8 */ { kind: 'assign', file, line: 65, column: 5, text: 'reported := {}', field: 'reported' },
-  /* 9 */ { kind: 'when', file, line: 97, column: 10, text: 'not deaf or from == self', reason: 'the sender is not in this node\'s ring' },
-  /* 10 */ { kind: 'when', file, line: 106, column: 10, text: 'payload is StatusReport(_, _, _)', reason: 'the message is not a status report' },
-  /* 11 */ { kind: 'assign', file, line: 107, column: 5, text: 'reported := reported + { from }', field: 'reported' },
-  /* 12 */ { kind: 'if', file, line: 108, column: 8, text: 'reported == view' },
-  /* 13 */ { kind: 'if', file, line: 112, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
-  /* 14 */ { kind: 'assign', file, line: 116, column: 24, text: 'believes := done', field: 'believes' },
+  /* 0 */ { kind: 'assign', file, line: 70, column: 5, text: 'proposals := append(proposals, number)', field: 'proposals' },
+  /* 1 */ { kind: 'when', file, line: 71, column: 10, text: 'size(proposals) == size(view)', reason: 'not all have proposed one' },
+  /* 2 */ { kind: 'assign', file, line: 72, column: 5, text: 'seq := max(proposals)', field: 'seq' },
+  /* 3 */ { kind: 'assign', file, line: 73, column: 5, text: 'proposals := []', field: 'proposals' },
+  /* 4 */ { kind: 'assign', file, line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in members & { 1 } }', field: 'seen' },
+  /* 5 */ { kind: 'assign', file, line: 60, column: 15, text: 'deaf := true', field: 'deaf' },
+  /* 6 */ { kind: 'when', file, line: 64, column: 10, text: 'not deaf', reason: 'it stays on its ring' },
+  /* 7 */ { kind: 'assign', file, line: 65, column: 5, text: 'view := members', field: 'view' },
+  /* 8 */ { kind: 'assign', file, line: 66, column: 5, text: 'reported := {}', field: 'reported' },
+  /* 9 */ { kind: 'when', file, line: 98, column: 10, text: 'not deaf or from == self', reason: 'the sender is not in this node\'s ring' },
+  /* 10 */ { kind: 'when', file, line: 107, column: 10, text: 'payload is StatusReport(_, _, _)', reason: 'the message is not a status report' },
+  /* 11 */ { kind: 'assign', file, line: 108, column: 5, text: 'reported := reported + { from }', field: 'reported' },
+  /* 12 */ { kind: 'if', file, line: 109, column: 8, text: 'reported == view' },
+  /* 13 */ { kind: 'if', file, line: 113, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
+  /* 14 */ { kind: 'assign', file, line: 117, column: 24, text: 'believes := done', field: 'believes' },
 ]
 
 const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
@@ -625,17 +627,17 @@ const settingsOfWatchdogChip: Settings<WatchdogChipConfig> = {
 }
 
 const sitesOfWatchdogChip: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 133, column: 8, text: 'armed(bite)' },
-  /* 1 */ { kind: 'when', file, line: 136, column: 10, text: 'phase == Writing', reason: 'the daemon does not run' },
-  /* 2 */ { kind: 'if', file, line: 141, column: 8, text: 'phase == Writing' },
-  /* 3 */ { kind: 'if', file, line: 142, column: 8, text: 'phase == Stalling' },
-  /* 4 */ { kind: 'assign', file, line: 142, column: 28, text: 'become Stalled', field: 'phase' },
-  /* 5 */ { kind: 'if', file, line: 146, column: 8, text: 'phase == Writing' },
-  /* 6 */ { kind: 'assign', file, line: 146, column: 27, text: 'become Stalling', field: 'phase' },
-  /* 7 */ { kind: 'when', file, line: 149, column: 10, text: 'phase == Stalled', reason: 'no write is waiting' },
-  /* 8 */ { kind: 'assign', file, line: 150, column: 5, text: 'become Writing', field: 'phase' },
-  /* 9 */ { kind: 'assign', file, line: 154, column: 5, text: 'become Closed', field: 'phase' },
-  /* 10 */ { kind: 'if', file, line: 155, column: 8, text: 'config.magicClose' },
+  /* 0 */ { kind: 'if', file, line: 134, column: 8, text: 'armed(bite)' },
+  /* 1 */ { kind: 'when', file, line: 137, column: 10, text: 'phase == Writing', reason: 'the daemon does not run' },
+  /* 2 */ { kind: 'if', file, line: 142, column: 8, text: 'phase == Writing' },
+  /* 3 */ { kind: 'if', file, line: 143, column: 8, text: 'phase == Stalling' },
+  /* 4 */ { kind: 'assign', file, line: 143, column: 28, text: 'become Stalled', field: 'phase' },
+  /* 5 */ { kind: 'if', file, line: 147, column: 8, text: 'phase == Writing' },
+  /* 6 */ { kind: 'assign', file, line: 147, column: 27, text: 'become Stalling', field: 'phase' },
+  /* 7 */ { kind: 'when', file, line: 150, column: 10, text: 'phase == Stalled', reason: 'no write is waiting' },
+  /* 8 */ { kind: 'assign', file, line: 151, column: 5, text: 'become Writing', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 155, column: 5, text: 'become Closed', field: 'phase' },
+  /* 10 */ { kind: 'if', file, line: 156, column: 8, text: 'config.magicClose' },
 ]
 
 const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {

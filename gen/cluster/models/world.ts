@@ -64,10 +64,10 @@ import { type AgentResult, type Instance, type Job, JobShape, failed } from '../
 import {
   type Activated,
   ActivatedShape,
+  type ChangesOwed,
+  ChangesOwedShape,
   type Deactivated,
   DeactivatedShape,
-  type QuorumsIntersect,
-  QuorumsIntersectShape,
   type Role,
 } from '../../cluster/properties.ts'
 import { type RequestState, RequestStateShape } from '../../cluster/remote-messages.ts'
@@ -222,7 +222,7 @@ const Job$ = maker<Job>(
 )
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
-const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
+const ChangesOwed$ = maker<ChangesOwed>('kind', 'now')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
@@ -341,7 +341,9 @@ function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(3, blank ? null : state.previous)
-  x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: false }))
+  if (x.asked(4, !blank)) {
+    x.emit(ChangesOwed$({ kind: 'ChangesOwed', now: false }))
+  }
   x.emit(Kill$({ kind: 'Kill' }))
 }
 
@@ -356,6 +358,7 @@ const sitesOfFragileDisk: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'previous := latest', field: 'previous' },
   /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'latest := Some(stored)', field: 'latest' },
   /* 3 */ { kind: 'assign', file, line: 74, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 4 */ { kind: 'if', file, line: 75, column: 8, text: 'not blank' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -374,7 +377,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
  */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCommitState | SaveCib | LoseDisk,
-  emits: CibLoaded | CommitStateLoaded | QuorumsIntersect | Kill,
+  emits: CibLoaded | CommitStateLoaded | ChangesOwed | Kill,
   messages: never,
 }> = {
   kind: 'machine',
@@ -388,7 +391,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   receives: [],
   hears: [SaveCommitStateShape, SaveCibShape, LoseDiskShape],
   sends: [],
-  emits: [CibLoadedShape, CommitStateLoadedShape, QuorumsIntersectShape, KillShape],
+  emits: [CibLoadedShape, CommitStateLoadedShape, ChangesOwedShape, KillShape],
   sites: sitesOfFragileDisk,
   rules: rulesOfFragileDisk,
   configure: (self, given) => configure(settingsOfFragileDisk, self, given),

@@ -11,8 +11,8 @@ import { type CommitState, CommitStateShape, type Revision, RevisionShape, older
  * Keeps a change that only a lost node has stored from taking effect when that node returns.
  *
  * Agents and operators rely on the CIB that a quorate ring uses. DRBD's handler, for example, resumes writes when it finds its ban
- * there, so an earlier removal of the ban must not appear afterwards. But the later ring cannot simply win: where quorums do not
- * intersect, it may lack an acknowledged change. The two cases are told apart as follows.
+ * there, so an earlier removal of the ban must not appear afterwards. But the later ring cannot simply win: if an operator has
+ * forced it to act, it may lack an acknowledged change. The two cases are told apart as follows.
  *
  * Each member multicasts `RevisionStored` for a new revision. When enough disks have it, each member of a quorate ring stores it as
  * *committed*, and only then sends `RequestStored`. The disks that acknowledge a change thus show that it is committed. A revision that is

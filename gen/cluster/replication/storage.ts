@@ -1,10 +1,11 @@
 // Written by `npm run gen` from spec/cluster/replication/storage.mu. Do not edit.
 
 import type { NodeId } from '../../../src/core/machine.ts'
-import { emptySet, first, has, keepKeys, keysOf, last, size, sortBy, without } from '../../../src/core/ops.ts'
+import { emptySet, first, has, keysOf, last, size, sortBy, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../../src/core/value.ts'
+import { votesIn } from '../../cluster/authority.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
 import type { Tally } from '../../votequorum/messages.ts'
 
@@ -13,7 +14,8 @@ import type { Tally } from '../../votequorum/messages.ts'
  *
  * A request is acknowledged once all members have applied it, and members with a quorum of the votes have stored it. Every later
  * quorum then includes one of those disks. If they are fewer than two, or no majority, another quorum may have none of them, as in a
- * pair. The request then also waits for every healthy disk, but for no sick one.
+ * pair. The request then also waits for every healthy disk, but for no sick one. It also waits until the absent nodes
+ * are down, since they could otherwise act with the members whose disks lack it.
  *
  * A member with a sick disk keeps running, and holds the configuration in memory until its disk takes it. An edit is refused without
  * being sent if the disks that still take writes are no quorum.
@@ -23,7 +25,7 @@ import type { Tally } from '../../votequorum/messages.ts'
  */
 
 const file = 'spec/cluster/replication/storage.mu'
-const { int, sum } = partialOps(file)
+const { int } = partialOps(file)
 
 /** Identifies a request on one ring. */
 export type RequestKey = Rec & { readonly ring: Ring; readonly asker: NodeId; readonly id: number }
@@ -101,10 +103,6 @@ export const NoSpaceShape: RecordShape = {
     { name: 'node', shape: { kind: 'node' } },
     { name: 'refused', shape: { kind: 'bool' } },
   ],
-}
-
-export function votesIn(tally: Tally, some: SortedSet<NodeId>): number {
-  return sum(keepKeys(tally.votes, some).values, '29:50')
 }
 
 /** The member that auto_tie_breaker would prefer if the ring split in halves. */

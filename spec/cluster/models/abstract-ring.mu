@@ -10,7 +10,7 @@
 
 use totem/types: Ring, Multicast, SyncDone, Regular, RenewRing, Transitional
 use votequorum/messages: QuorumChanged, Tally, VotesCounted
-use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
+use cluster/properties: PoweredOff, PoweredOn, ChangesOwed
 use cluster/disruptions: ContactLost
 use cluster/controller: ReadyToExit
 use cluster/messages: ControllerMessage, Announce, Announced
@@ -295,6 +295,8 @@ machine RoomPort {
     quorum: int
     /// The number of members that must have been in one ring before there is quorum, as with `wait_for_all`.
     all: int = 0
+    /// The number of nodes, if it follows from neither of these.
+    nodes: int = 0
     /// A ring with this node has quorum whatever its size.
     tieBreaker: Node? = None
     /// Otherwise the daemon waits for `JoinRing`.
@@ -352,7 +354,7 @@ machine RoomPort {
     ringVerdict := None
     emit Regular(ring, members: members)
     send Ready(ring) to config.room
-    if ring.seq == 1 { emit QuorumsIntersect(always: config.quorum > 1) }
+    if ring.seq == 1 { emit ChangesOwed(now: true) }
   }
   on Synced(members) {
     when welcomed else "the input is for an earlier incarnation"
@@ -376,14 +378,16 @@ machine RoomPort {
   }
   routine announce(now: QuorumChanged) {
     if config.general { ringVerdict := Some(now) }
-    if now.quorate and isRevoted { emit QuorumsIntersect(always: false) }
+    if now.quorate and isRevoted { emit ChangesOwed(now: false) }
     emit VotesCounted(
       tally: Tally(
         votes: { n: 1 for n in now.members },
         total: now.total,
         quorum: now.quorum,
         expected: now.expected,
-        tieBreaker: Off
+        tieBreaker: Off,
+        listed: if config.nodes > 0 then config.nodes else max(config.all, 2 * config.quorum - 1),
+        fewest: if config.tieBreaker == None then config.quorum else config.quorum - 1
       )
     )
     emit QuorumChanged(now.quorate, members: now.members, total: now.total, quorum: now.quorum, expected: now.expected)

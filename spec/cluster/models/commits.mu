@@ -1,22 +1,10 @@
 /// Checks `cluster/replication/commits`: a change that a fault interrupts does not appear after the cluster has done without it.
 
-use cluster/properties: NoFailedPlan, ChangesKept, InForce
-use cluster/revisions: Revision
+use cluster/properties: NoFailedPlan, ChangesKept, NoRevival
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Mend, Part, Tear
 use cluster/models/cibs: bare
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, LoseDisk, OperatorRequest
-
-/// A quorate ring uses the revision of each earlier one, or a revision that was made since.
-monitor NoRevival {
-  state {
-    used: map<int, Revision> = {}
-  }
-  on InForce(ring, revision) at node {
-    assert neverRevived: forall seq, earlier in used: seq >= ring.seq or revision == earlier or revision.ring.seq >= seq
-    used[ring.seq] := revision
-  }
-}
 
 /// A change reaches only the node that submitted it. That node returns after the others have formed a ring.
 model AbandonedChange of ClusterGuarantees {

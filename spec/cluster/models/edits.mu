@@ -4,6 +4,7 @@ use votequorum/messages: QuorumChanged
 use cluster/properties: ChangesKept
 use cluster/messages: SubmitRequest, RequestAnswered, FirstCib, Serving, Synchronized
 use cluster/edits: Content, Edit, EditDescription
+use cluster/nodelist: Roster, RosterChanged
 use cluster/replication: CibStore, Replicator, SaveCib, Stale
 use cluster/replication/storage: NoSpace
 use cluster/revisions: Revision
@@ -15,13 +16,14 @@ signal Write
 
 type Verdict = Open | Written | Outdated | Unconfirmed | Refused
 
-/// Submits one edit of the revision that its node has stored. It also stands in for the controller.
+/// Submits one edit of the revision that its node has stored. It also stands in for a controller with fencing switched off.
 machine Writer {
   config {
     count: int
   }
   state {
     hasQuorum: bool = false
+    present: set<Node> = {}
     read: list<Revision> = []
     /// The nodes that made the edits of the stored configuration.
     authors: list<Node> = []
@@ -29,8 +31,14 @@ machine Writer {
     verdict: Verdict = Open
   }
   on start { emit FirstCib(cluster: bare(config.count)) }
-  on QuorumChanged(quorate) { hasQuorum := quorate }
-  on Synchronized { emit Serving(quorate: hasQuorum) }
+  on QuorumChanged(quorate, members) {
+    hasQuorum := quorate
+    present := members
+  }
+  on Synchronized(verdict: ofRing) {
+    emit Serving(quorate: hasQuorum and ofRing.hasNewest)
+    emit RosterChanged(roster: Roster(quorate: false, names: {}, gone: {}, awake: present))
+  }
   on SaveCib(stored) {
     read := take(stored.current.lineage, 1)
     authors := [e.origin for e in stored.current.edits.history]

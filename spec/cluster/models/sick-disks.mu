@@ -1,7 +1,7 @@
 /// A quorum of disks acknowledges a change (see `cluster/replication/storage`). The members' messages are ordered one by one, so that a
 /// member which says nothing holds up no round.
 
-use cluster/properties: ChangesKept
+use cluster/properties: ChangesKept, NoRevival
 use cluster/replication: Replicator
 use cluster/replication/storage: DiskChanged
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, RoomPort, Rooms
@@ -107,4 +107,17 @@ model LoneNodeSaves of SickDiskRules {
   }
   always committedWithQuorum: 1.ownCommitState.committed.epoch == 0
   expect holds, distinct 1_276
+}
+
+/// Both disks of a pair hang, and neither of two changes is confirmed. A node restarts with the first, and must not undo the second.
+model UsedChangesUndone of SickDiskRules {
+  nodes members: 2 { RoomPort { room: 3, quorum: 1, all: 2 }, AnyDisk { hangsAt: { 1, 2 } }, Writer { count: 2 } }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Write at members <= 2
+    operator Kill at { 2 } <= 1
+  }
+  monitors NoRevival
+  expect holds, distinct 1
 }

@@ -2,6 +2,7 @@
 /// drift allows. The other nodes' clocks run as fast as it allows.
 
 use totem/types: Ring, Regular, SyncDone
+use cluster/authority: unchallenged
 use cluster/properties: PoweredOff, ResetInTime
 use cluster/messages: noKnowledge, ControllerMessage, Cluster, MemberStatus, Announce, Announced, Departing, Serving,
   Synchronized
@@ -76,7 +77,7 @@ machine WatchdogPeers {
     seen := seen + { n: ring.seq for n in members & { 1 } }
     emit Regular(ring, members: members)
     emit SyncDone(ring)
-    emit Synchronized(cluster: withTimeout(config.all, config.timeout), changed: {})
+    emit Synchronized(cluster: withTimeout(config.all, config.timeout), changed: {}, verdict: unchallenged)
     let report = MemberStatus(
       quorate: true,
       fresh: false,

@@ -4,7 +4,7 @@
 use policy/ocf: exitError, exitNotConfigured, exitNotRunning, exitOk, exitPromoted, statusCancelled, statusDone,
   taskDemote, taskMonitor, taskPromote, taskReloadAgent, taskStart, taskStop
 use votequorum/messages: QuorumChanged
-use cluster/properties: Role, Activated, Deactivated, QuorumsIntersect
+use cluster/properties: Role, Activated, Deactivated, ChangesOwed
 use policy/values: merged, emptyContext, textValue
 use cluster/disruptions: Condition, ConditionChanged, TrueRole
 use cluster/outcomes: Job, AgentResult, Instance, failed
@@ -72,7 +72,7 @@ machine FragileDisk {
   }
   on LoseDisk(blank) {
     latest := if blank then None else previous
-    emit QuorumsIntersect(always: false)
+    if not blank { emit ChangesOwed(now: false) }
     emit Kill
   }
 }

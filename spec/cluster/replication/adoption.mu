@@ -1,6 +1,7 @@
 /// The choice of a new ring's configuration among those that its members offer, and its installation on each member.
 
-use cluster/messages: Configuration, Announce, Synchronized
+use cluster/authority: heedingQuorum
+use cluster/messages: Configuration, Announce, Synchronized, ringNodesOf
 use cluster/properties: Superseded
 use cluster/replication: Discarded, effective, mostDiscarded, redefined
 use cluster/revisions: descends, older
@@ -13,7 +14,7 @@ part of Replicator {
   /// The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
   /// fenced.
   fn newest(): Node {
-    let excluded = outsiders + withAbandonedChanges() + fencedRivals()
+    let excluded = outsiders + withAbandonedChanges() + losersOfSplit()
     var best = min(replicas - excluded)
     for n, offer in offers - excluded {
       let other = offers[best]
@@ -27,7 +28,9 @@ part of Replicator {
 
   /// Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
   /// was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
-  routine adopt(given: Configuration, foreign: bool) {
+  /// `sender` is the member that had it, or `None` if it is the operator's.
+  routine adopt(given: Configuration, sender: Node?) {
+    let foreign = isForeignTo(sender ?? self)
     let before = configuration()
     if foreign {
       setAside()
@@ -39,15 +42,20 @@ part of Replicator {
       emit Superseded(old: revision(), new: given.lineage[0], preserved: before in discarded)
       store(given)
     }
+    judgeRing(ringNodesOf(given.cluster), if sender is Some(n) then strangersTo(n) else replicas)
     adoptCommitState()
     for one in discarded { emit Discarded(configuration: one) }
     if discarded != [] {
       emit Announce(msg: ConflictReport(revisions: [d.lineage[0] for d in discarded]))
     }
     founders := foundingNodes()
+    let mayStay = presumeActive(given.cluster)
+    when mayStay else "a member has to leave first"
     let now = correct(given, founders)
+    var cluster = effective(now)
+    if not ringVerdict.hasNewest { cluster.cib := heedingQuorum(cluster.cib) }
     let changed = if foreign then { r.name for r in before.cluster.cib.resources } else redefined(before, given)
-    emit Synchronized(cluster: effective(now), changed: changed)
+    emit Synchronized(cluster, changed, verdict: ringVerdict)
   }
   routine preserve(loser: Configuration) { discarded := take([loser] + discarded, mostDiscarded) }
 }

@@ -1,6 +1,7 @@
 /// Unfencing, the status exchange and operators' requests at one controller. The scenarios play the fencer and the other members.
 
 use policy/ocf: exitOk, taskAsyncmon, taskMonitor, taskStart
+use cluster/authority: unchallenged
 use cluster/fencer: TargetRuns
 use cluster/messages: noKnowledge, Cluster, Drain, Execute, FencedAlive, FencingNeeded, FencingOrdered, MemberStatus,
   Serving
@@ -35,7 +36,7 @@ fn newcomer(): MemberStatus =
 scenario "half of a pair unfences itself before it fences its peer, and only then starts" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 2) at 1
-  run Synchronized(fabric(2), {}) at 1
+  run Synchronized(fabric(2), {}, unchallenged) at 1
   settle for 21s
   expect requested(emitted(FencingNeeded)) == { 1: "on" } and emitted(Execute) == []
   run Announced(Unfenced(2, done: true), from: 1) at 1
@@ -50,7 +51,7 @@ scenario "half of a pair unfences itself before it fences its peer, and only the
   expect 1.PromptAgents.active == { "web" } and 1.idle
   // The next ring unfences only the node that has returned.
   run Regular(nextRing, { 1, 2 }) at 1
-  run Synchronized(fabric(2), {}) at 1
+  run Synchronized(fabric(2), {}, unchallenged) at 1
   run Announced(StatusReport(nextRing, newcomer() with { since: 8 }, noKnowledge), from: 2) at 1
   settle for 1s
   expect requested(emitted(FencingNeeded)) == { 2: "on" }
@@ -63,7 +64,7 @@ scenario "a restarted daemon that may have been cut off stops its resource befor
   run Inherited({ probe: false }, sameBoot: true) at 1
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(fabric(1), {}) at 1
+  run Synchronized(fabric(1), {}, unchallenged) at 1
   settle for 1s
   expect 1.stops == ["web"] and 1.PromptAgents.active == {} and requested(emitted(FencingNeeded)) == { 1: "on" }
   run Announced(Unfenced(1, done: true), from: 1) at 1
@@ -74,7 +75,7 @@ scenario "a restarted daemon that may have been cut off stops its resource befor
 scenario "a node that cannot prove its reset is unfenced only with quorum" on ScriptedController {
   run ResetUnproven at 1
   run Regular(firstRing, { 1 }) at 1
-  run Synchronized(fabric(1), {}) at 1
+  run Synchronized(fabric(1), {}, unchallenged) at 1
   settle for 1s
   expect requested(emitted(FencingNeeded)) == {}
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
@@ -84,7 +85,7 @@ scenario "a node that cannot prove its reset is unfenced only with quorum" on Sc
 
 scenario "what happens during the status exchange is part of the first status" on ScriptedController {
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(sized(3), {}) at 1
+  run Synchronized(sized(3), {}, unchallenged) at 1
   run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
   run Finished(probe, exitCode(exitOk)) at 1
   run FencingOver(3, "reboot", done: true, succeeded: {}) at 1
@@ -103,7 +104,7 @@ scenario "what happens during the status exchange is part of the first status" o
 scenario "an operator reports a failure, and fences the node itself" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(sized(1), {}) at 1
+  run Synchronized(sized(1), {}, unchallenged) at 1
   settle for 1s
   expect tasks(emitted(Execute)) == [taskMonitor, taskStart]
   run ApplyRequest(FailResource("web", 1), from: 1) at 1
@@ -120,7 +121,7 @@ scenario "an operator reports a failure, and fences the node itself" on Scripted
 
 scenario "a member that the CIB lacks uses no device, and leaves at once" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
-  run Synchronized(withOption(sized(1), "stonith-enabled", false) with { hosts: { 2: 0 } }, {}) at 1
+  run Synchronized(withOption(sized(1), "stonith-enabled", false) with { hosts: { 2: 0 } }, {}, unchallenged) at 1
   settle for 1s
   run Finished(probe, exitCode(exitOk)) at 1
   run Announced(OperationResult(probe, exitCode(exitOk)), from: 3) at 1

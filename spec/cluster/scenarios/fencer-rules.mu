@@ -1,5 +1,6 @@
 /// Unfencing, fallbacks and the watchdog, for one node at a time. The scenarios play the devices and the other members.
 
+use cluster/authority: unchallenged
 use cluster/fence-levels: Device, Topology
 use cluster/fence-scheduler: UnfencingOverruled
 use cluster/fencer: AwaitReset, CallFenceAgent, FencingOver, FencingWanted, ResetOver, SelfFencing, SwitchOn, selfReset
@@ -100,7 +101,7 @@ fn watched(nodes: int, timeout: int): Cluster {
 
 scenario "the watchdog is armed only while the configuration can rely on it" on ScriptedWatchdog {
   run Regular(firstRing, { 1 }) at 1
-  run Synchronized(sized(1), {}) at 1
+  run Synchronized(sized(1), {}, unchallenged) at 1
   run Serving(quorate: true) at 1
   expect 1.terms.hindrance == Some(NoTimeout) and emitted(Announce) == []
   run Reconfigured(withOption(watched(1, 44_000), "stonith-enabled", false), {}) at 1
@@ -132,7 +133,7 @@ scenario "the watchdog is armed only while the configuration can rely on it" on 
 
 scenario "a majority waits out the deadline of a lost node, which counts once" on ScriptedWatchdog {
   run Regular(firstRing, { 1, 2, 3 }) at 1
-  run Synchronized(watched(3, -1), {}) at 1
+  run Synchronized(watched(3, -1), {}, unchallenged) at 1
   run Announced(Heartbeat(firstRing, deadline: Some(30s)), from: 3) at 1
   run Regular(nextRing, { 1, 2 }) at 1
   run Serving(quorate: true) at 1

@@ -1,6 +1,7 @@
 /// How long a controller waits for a plan. The scenarios play the runtime.
 
 use totem/delivery-queue: LookAhead
+use cluster/authority: unchallenged
 use cluster/controller/overdue-plans: AbandonPlan
 use cluster/leases: GrantInDoubt, WatchGrants
 use cluster/messages: Grant, SequenceNumber
@@ -66,7 +67,7 @@ scenario "a grant is in doubt unless this node times its lease, or sees the mess
 scenario "an abandoned plan is followed by the next as soon as the grant is confirmed" on SiteController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(ticketed(sized(1), "stop"), {}) at 1
+  run Synchronized(ticketed(sized(1), "stop"), {}, unchallenged) at 1
   settle for 1s
   run PlanDelayed(0s, vacating: false, afterHalt: false) at 1
   run GrantInDoubt at 1
@@ -82,7 +83,7 @@ scenario "an abandoned plan is followed by the next as soon as the grant is conf
 scenario "a plan that has hung is tried again only after a pause" on SiteController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(ticketed(sized(1), "stop"), {}) at 1
+  run Synchronized(ticketed(sized(1), "stop"), {}, unchallenged) at 1
   settle for 1s
   run PlanDelayed(55s, vacating: false, afterHalt: false) at 1
   settle for 5ms
@@ -96,7 +97,7 @@ scenario "a plan that has hung is tried again only after a pause" on SiteControl
 scenario "a confirmed grant does not end the pause after a second abandoned plan" on SiteController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(ticketed(sized(1), "stop"), {}) at 1
+  run Synchronized(ticketed(sized(1), "stop"), {}, unchallenged) at 1
   settle for 1s
   run PlanDelayed(0s, vacating: false, afterHalt: false) at 1
   run GrantInDoubt at 1

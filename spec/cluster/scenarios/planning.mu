@@ -3,6 +3,7 @@
 use policy/cib: ColocationConstraint, ColocationSide, Constraint, Operation, SetOrder
 use policy/ocf: exitNotRunning, taskMigrateFrom, taskMonitor, taskStart, taskStop
 use policy/state: stopped
+use cluster/authority: unchallenged
 use cluster/attribute-values: AttributeValue
 use cluster/cleanup: CleanupRequest
 use cluster/messages: Announce, CancelRecurring, Cluster, CommandSatellite, Execute
@@ -46,7 +47,7 @@ fn withoutOperations(inout given: Cluster) { given.cib.resources[0].operations :
 scenario "in a satellite's grace period, only resources that no constraint links to it are handled" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(linked(0), {}) at 1
+  run Synchronized(linked(0), {}, unchallenged) at 1
   run SatellitesSupported at 1
   settle for 1s
   run Proceed(without: { 2 }) at 1
@@ -80,7 +81,7 @@ fn twoUnique(): Cluster {
 scenario "the instances of a unique clone have their own histories, and a refresh probes them all" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(twoUnique(), {}) at 1
+  run Synchronized(twoUnique(), {}, unchallenged) at 1
   settle for 1s
   expect { e.job.number for e in emitted(Execute) where e.job.task == taskStart } == { Some(0), Some(1) }
   run ApplyRequest(CleanUp(CleanupRequest(refresh: true)), from: 1) at 1
@@ -100,7 +101,7 @@ fn withHealthStrategy(): Cluster {
 scenario "an agent's health attribute stops a resource, which is then watched as stopped" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(withHealthStrategy(), {}) at 1
+  run Synchronized(withHealthStrategy(), {}, unchallenged) at 1
   settle for 1s
   run AttributesChanged({ 1: { "#health-disk": AttributeValue("red", value("red", None, None), health: true) } }) at 1
   settle for 1s
@@ -112,7 +113,7 @@ scenario "the pause before another promotion ends with a new transition or ring"
 } {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(promotable(sized(1), false), {}) at 1
+  run Synchronized(promotable(sized(1), false), {}, unchallenged) at 1
   settle for 10s
   expect 1.promotions == 5
   run Reconfigured(promotable(sized(1), false), {}) at 1
@@ -125,7 +126,7 @@ scenario "the pause before another promotion ends with a new transition or ring"
 
 scenario "members agree on overdue satellites only if the CIB has any" on ScriptedRemoteNodes {
   run Regular(firstRing, { 1 }) at 1
-  run Synchronized(sized(1), {}) at 1
+  run Synchronized(sized(1), {}, unchallenged) at 1
   expect emitted(Announce) == []
   run SatellitesExpected({ 2 }, unclean: { 2 }, acting: false, wait: 20s, redefined: false) at 1
   run SwitchedOffLate(3) at 1

@@ -1,6 +1,7 @@
 /// The small replicated services: versions, the fencing history, attributes and leases. The scenarios play the other members.
 
 use totem/types: Ring
+use cluster/authority: unchallenged
 use cluster/attributes: AttributeUpdated
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, Assignment
 use cluster/fence-events: FenceEvent
@@ -119,7 +120,7 @@ fn setting(node: Node, assignment: Assignment): AttributeUpdate = AttributeUpdat
 
 scenario "an attribute is written after its dampening, and goes with its fenced node" on ScriptedServices {
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(sized(2), {}) at 1
+  run Synchronized(sized(2), {}, unchallenged) at 1
   run Announced(AttributesOf(firstRing, noAttributes), from: 2) at 1
   settle for 2ms
   run UpdateAttribute(1, setting(3, Unset)) at 1
@@ -142,7 +143,7 @@ scenario "an attribute is written after its dampening, and goes with its fenced 
   expect 1.lastFenced == { 2: 4 }
   // The node returns without a restart, and its earlier update counts no longer.
   run Regular(nextRing, { 1, 2 }) at 1
-  run Synchronized(sized(2), {}) at 1
+  run Synchronized(sized(2), {}, unchallenged) at 1
   run Announced(AttributesOf(nextRing, noAttributes), from: 2) at 1
   run Announced(AttributeSet(nextRing, 1, setting(2, Assign(yes())), since: 4), from: 2) at 1
   settle for 2ms
@@ -151,7 +152,7 @@ scenario "an attribute is written after its dampening, and goes with its fenced 
 
 scenario "an attribute of an offline node is kept from the scheduler, and ends when the node joins" on ScriptedServices {
   run Regular(firstRing, { 1 }) at 1
-  run Synchronized(sized(2), {}) at 1
+  run Synchronized(sized(2), {}, unchallenged) at 1
   settle for 2ms
   run UpdateOfflineAttribute(1, setting(2, Assign(yes()))) at 1
   settle for 2ms

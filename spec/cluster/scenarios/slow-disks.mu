@@ -3,6 +3,7 @@
 use totem/saves: AwaitSave
 use totem/types: Ring
 use votequorum/messages: QuorumChanged, Tally
+use cluster/authority: unchallenged
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/leases: LeaseExpired
@@ -30,7 +31,7 @@ fn hasReport(all: list<Announce>): bool = exists one in all: one.msg is StatusRe
 scenario "a ring that lacks a node waits for the save of a newcomer, but not for that of a loss" on SavingController {
   run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   expect emitted(AwaitSave) == [AwaitSave("Controller", firstRing.seq)] and not hasReport(emitted(Announce))
   expect get(1.seen, 2) == Some(firstRing.seq)
   run SaveEnded("CibStore", firstRing.seq, true) at 1
@@ -39,31 +40,31 @@ scenario "a ring that lacks a node waits for the save of a newcomer, but not for
   expect hasReport(emitted(Announce))
   run Transitional(nextRing, { 1 }) at 1
   run Regular(nextRing, { 1 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   expect emitted(AwaitSave) == [] and hasReport(emitted(Announce))
 }
 
 scenario "a whole ring acts at once, and the next one waits for the save that it has begun" on SavingController {
   run QuorumChanged(true, { 1, 2, 3 }, 3, 2, 3) at 1
   run Regular(firstRing, { 1, 2, 3 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   expect hasReport(emitted(Announce))
   run Transitional(nextRing, { 1, 2 }) at 1
   run Regular(nextRing, { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   expect not hasReport(emitted(Announce))
   run SaveEnded("Controller", firstRing.seq, false) at 1
   expect hasReport(emitted(Announce))
   // Node 2 has restarted between two rings.
   run Transitional(Ring(1, 99), { 1 }) at 1
   run Regular(Ring(1, 99), { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   expect emitted(AwaitSave) == [AwaitSave("Controller", 99)]
 }
 
 scenario "a ring without quorum saves nothing, and announces a late quorum when it has saved its newcomer" on SavingController {
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   expect emitted(AwaitSave) == [] and hasReport(emitted(Announce)) and 1.seen == {}
   settle for 5ms
   run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
@@ -128,7 +129,7 @@ fn believer(age: StateAge): ControllerMessage =
 scenario "a daemon that may have forgotten a node's return does not take that node for clean" on SavingController {
   run StateMayBeOutdated at 1
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   settle for 5ms
   run Announced(believer(AsSaved), from: 2) at 1
   expect 1.phase == Acting and not isClean(1.replica.cluster.cib.nodes[2])
@@ -137,7 +138,7 @@ scenario "a daemon that may have forgotten a node's return does not take that no
 scenario "it does if the witness has had quorum, since the others would have fenced that" on SavingController {
   run StateMayBeOutdated at 1
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   settle for 5ms
   run Announced(believer(SinceQuorum), from: 2) at 1
   expect isClean(1.replica.cluster.cib.nodes[2])
@@ -145,15 +146,39 @@ scenario "it does if the witness has had quorum, since the others would have fen
 
 scenario "so does a daemon whose predecessor has saved all" on SavingController {
   run Regular(firstRing, { 1, 2 }) at 1
-  run Synchronized(bare(3), {}) at 1
+  run Synchronized(bare(3), {}, unchallenged) at 1
   settle for 5ms
   run Announced(believer(AsSaved), from: 2) at 1
   expect isClean(1.replica.cluster.cib.nodes[2])
 }
 
-const weighted: Tally = Tally(votes: { 1: 3, 2: 1, 3: 1 }, total: 5, quorum: 3, expected: 5, tieBreaker: Off)
-const withDevice: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 3, quorum: 2, expected: 3, tieBreaker: Off)
-const tied: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 2, quorum: 2, expected: 2, tieBreaker: Lowest)
+const weighted: Tally = Tally(
+  votes: { 1: 3, 2: 1, 3: 1 },
+  total: 5,
+  quorum: 3,
+  expected: 5,
+  tieBreaker: Off,
+  listed: 5,
+  fewest: 3
+)
+const withDevice: Tally = Tally(
+  votes: { 1: 1, 2: 1 },
+  total: 3,
+  quorum: 2,
+  expected: 3,
+  tieBreaker: Off,
+  listed: 2,
+  fewest: 1
+)
+const tied: Tally = Tally(
+  votes: { 1: 1, 2: 1 },
+  total: 2,
+  quorum: 2,
+  expected: 2,
+  tieBreaker: Lowest,
+  listed: 2,
+  fewest: 1
+)
 
 scenario "disks count by their nodes' votes" on SavingReplicator {
   expect isQuorumOf(weighted, { 1 }) and not isQuorumOf(weighted, { 2, 3 })
@@ -166,7 +191,7 @@ scenario "disks count by their nodes' votes" on SavingReplicator {
 scenario "a daemon that loses its quorum before the absent nodes are fenced vouches for nothing" on SavingController {
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
   run Regular(firstRing, { 1 }) at 1
-  run Synchronized(bare(2), {}) at 1
+  run Synchronized(bare(2), {}, unchallenged) at 1
   run SaveEnded("Controller", firstRing.seq, true) at 1
   settle for 5ms
   expect 1.stateAge == SinceQuorum

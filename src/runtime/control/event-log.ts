@@ -102,6 +102,7 @@ export function createEventLogger(
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['CompareParameters', 'CheckStored', 'NoSpace', 'ReadClock', 'ActivationRefused', 'PlansDiffer'],
     ...['ConfirmationDecided', 'TicketHeldBack', 'PlanFailed', 'AbandonPlan', 'VotesCounted'],
+    ...['AuthorityChanged', 'HeirsChanged'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved', 'AwaitSave', 'DeliveriesStalled'],
     // The cfg service logs these, or they are for its clients.
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],

@@ -13,9 +13,7 @@ import { rec, setOf } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import { sha256 } from '../host/checksum.ts'
 import { replacing } from '../host/file-work.ts'
-import type { Files } from '../host/files.ts'
 import { withReading } from '../host/readings.ts'
-import { readText } from '../host/state-file.ts'
 import { activeRecordFile } from './active-record.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
@@ -96,7 +94,7 @@ export function inheritanceOf(
     rememberedIn,
     'only the other members may still know of its instances',
   )
-  const finished = takeFinishedStart(system.files, path.join(records.folder, names.finishedStart))
+  const finished = /^(\d{1,15})\n$/.exec(records.take(names.finishedStart) ?? '')?.[1] ?? ''
   let lastRemembered = printRemembered(remembered?.instances ?? [])
   let roles: NodeRoles | undefined | null = null
   let cancel: (() => void) | undefined
@@ -243,19 +241,6 @@ export function inheritanceOf(
 function isCallOf(entry: Entry | undefined, { standard, provider, type, parameters }: Operation): boolean {
   if (entry?.probe.class !== standard || entry.probe.provider !== provider || entry.probe.type !== type) return false
   return isDeepStrictEqual(new Map(entry.parameters), new Map(parameters))
-}
-
-/** The record counts only if it could be removed, so that no later daemon takes it for that of its predecessor. */
-function takeFinishedStart(files: Files, file: string): string {
-  try {
-    const number = /^(\d{1,15})\n$/.exec(readText(files, file) ?? '')?.[1]
-    if (number === undefined) return ''
-    files.remove?.(file)
-    files.syncFolder(path.dirname(file))
-    return number
-  } catch {
-    return ''
-  }
 }
 
 function jsonOf(entry: Entry): Json {

@@ -14,6 +14,8 @@ export interface Records {
   readonly memory: RecordFolder
   /** The parsed record, or `undefined` if it is missing. One that cannot be read counts as missing, and is logged with its `consequence`. */
   readonly load: <T>(name: string, parse: (text: string) => T, consequence: string) => T | undefined
+  /** Reads a file and removes it. It counts only if it could be removed, so that no later daemon takes it for that of its predecessor. */
+  readonly take: (name: string) => string | undefined
   readonly write: (name: string, text: string) => void
   /** For a record that matters only in this boot, and has no file. */
   readonly hold: (name: string, text: string) => void
@@ -50,6 +52,19 @@ export function openRecords(
     } catch {
       // The error is not logged, because it could quote secret parameters.
       log('resource', `${file} is unreadable: ${consequence}`, 'warning')
+      return undefined
+    }
+  }
+
+  function take(name: string): string | undefined {
+    const file = path.join(folder, name)
+    try {
+      const text = readText(system.files, file)
+      if (text === undefined) return undefined
+      system.files.remove?.(file)
+      system.files.syncFolder(folder)
+      return text
+    } catch {
       return undefined
     }
   }
@@ -105,6 +120,7 @@ export function openRecords(
     folder,
     memory,
     load,
+    take,
     write,
     hold,
     keep,

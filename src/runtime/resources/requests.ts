@@ -21,6 +21,7 @@ import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { quorumAdvice } from '../protocol/operator-requests.ts'
 import type { Request, ResourceRequest } from '../protocol/request.ts'
+import { outdatedNotes, rivalNotes } from './authority.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
@@ -99,7 +100,7 @@ export function createRequests(
     const stalled = whyStalled()
     if (stalled !== undefined) return { error: stalled }
     const id = ++count
-    const { quorate: wasQuorate } = controller()
+    const wasWritable = replicator()?.phase === 'Accepting' ? replicator()?.writable : controller().quorate
     const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
     sendSignal(rec({ kind: tags.SubmitRequest, id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
@@ -120,10 +121,14 @@ export function createRequests(
     if (typeof done === 'object') return done
     if (done) return { done }
     if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
+    const [outdated] = outdatedNotes(node, state())
+    if (outdated !== undefined) return { error: outdated, ...(wasWritable && { code: 'unconfirmed' }) }
+    const [rival] = kind === 'Revise' ? rivalNotes(node, state()) : []
+    if (rival !== undefined) return { error: `${unconfirmed}. ${rival}`, code: 'unconfirmed' }
     const slow = done === undefined && controller().phase === 'Acting'
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
-    if (controller().quorate) return { error: `${why}; ${unconfirmed}`, code: 'unconfirmed' }
-    if (!wasQuorate) return { error: `this partition has no quorum. ${quorumAdvice}` }
+    if (controller().quorate || replicator()?.writable) return { error: `${why}; ${unconfirmed}`, code: 'unconfirmed' }
+    if (!wasWritable) return { error: `this partition has no quorum. ${quorumAdvice}` }
     return { error: `this partition has no quorum; ${unconfirmed}. ${quorumAdvice}`, code: 'unconfirmed' }
   }
 

@@ -33,6 +33,8 @@ import { failedPlans } from './failed-plans.ts'
 import { fenceRequests } from './fence-requests.ts'
 import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
+import { authorityLog } from './authority.ts'
+import { heirsRecord } from './heirs.ts'
 import { introductionLog } from './introductions.ts'
 import { jobs } from './jobs.ts'
 import { machineState } from './machines.ts'
@@ -114,6 +116,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const context = { writer, cluster, here, executor: guarded(executor, cluster), sendSignal, log, system }
   const records = openRecords(options.folder, context)
   const inherited = inheritance(records, options.starts ?? 0, context)
+  const heirs = heirsRecord(records, options.starts ?? 0, context)
   const running = jobs(context, inherited)
   const attributes = attributeRequests(options, context)
   const requests = createRequests({ ...options, beforeChange: attributes.revealFor }, context)
@@ -173,6 +176,7 @@ export function createResources(options: ResourcesOptions): Resources {
     plans,
     timeZoneLog(controller, log),
     versionLog(context),
+    authorityLog(node, state, log),
     introductionLog(node, state, log),
     nodelistLog(text => log('nodelist', text)),
     alerting({
@@ -202,6 +206,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...combineListeners([
       { handlerFor: kind => signalHandlers[kind] },
       ...(options.disk ? [storageChecks(options.disk, sendSignal)] : []),
+      heirs,
       requests,
       attributes,
       running,
@@ -231,6 +236,7 @@ export function createResources(options: ResourcesOptions): Resources {
       operator.close()
       running.close()
       await Promise.all([executor.close(), alerts.close()])
+      heirs.close(isSaved)
       await inherited.close(isSaved)
     },
   }

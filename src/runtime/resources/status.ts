@@ -28,6 +28,7 @@ import { configurationOf } from './configuration.ts'
 import { deletionNotes } from './deletion-notes.ts'
 import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
 import { coverageNotes } from './fence-coverage.ts'
+import { outdatedNotes, rivalNotes } from './authority.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
@@ -144,6 +145,8 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...versions,
+      ...outdatedNotes(node, state),
+      ...rivalNotes(node, state),
       ...(phase === 'Acting' ? upgradeNotes(replicator?.protocol) : []),
       ...nodesBeingRebooted(reports).items.map(
         id =>

@@ -4,6 +4,7 @@ import type { Request } from '../../runtime/protocol/request.ts'
 import type { Json } from '../../trace/values.ts'
 import { controllerAt, isOperational, isQuorate, replicatorAt } from './daemon-state.ts'
 import { hasDelayedPlan } from './delays.ts'
+import { hasDisjointQuorums } from './owed-changes.ts'
 import { diskKinds, type Kind } from './schedule.ts'
 import { connected, faultOn, hadFault, isRunning, type Machine, type Site, violate, type World } from './world.ts'
 
@@ -25,7 +26,7 @@ const changing = [
   'cib-rollback',
 ]
 /** The errors that are not about the content of a change. */
-const unavailable = /no quorum|full or failing|not confirmed by all|came first for/
+const unavailable = /no quorum|full or failing|not confirmed by all|came first for|may have a newer CIB/
 /** A steady ring has to answer in this time, which is the shortest timeout of an agent in the random clusters. */
 const answerTime = 10_000
 /** A save that has begun on a sick disk can last this long after the fault. */
@@ -39,13 +40,22 @@ const owed = new WeakSet<Promise<unknown>>()
 export const wasOwed = (answer: Promise<unknown>): boolean => owed.has(answer)
 
 /** Returns a function that is to be called at each tick and at each fault. */
-export function watchAvailability(world: World): () => void {
+export function watchAvailability(world: World, mayWait: (site: Site) => boolean): () => void {
   const { now } = world.clock
   const open = new Map<Promise<Json>, OpenChange>()
 
+  function isAnswerOwed(machine: Machine): boolean {
+    if (!hasHealthyQuorum(world, machine)) return false
+    const site = machine.site as Site
+    const verdict = replicatorAt(machine)?.ringVerdict
+    if (!verdict?.hasNewest) return !mayWait(site)
+    // `recovers` checks that a rival is fenced.
+    return !(hasDisjointQuorums(site) && verdict.absentHeirs.size > 0)
+  }
+
   function fail(answer: Promise<Json>, how: string): void {
     const change = open.get(answer)
-    if (!change || !open.delete(answer) || !hasHealthyQuorum(world, change.machine)) return
+    if (!change || !open.delete(answer) || !isAnswerOwed(change.machine)) return
     owed.add(answer)
     violate(world, 'changesSucceed', `a quorum is healthy, but ${change.verb} on ${change.machine.name} ${how}`)
   }
@@ -57,7 +67,7 @@ export function watchAvailability(world: World): () => void {
 
   world.observers.push({
     requested: (machine, unit, body, answer) => {
-      if (unit !== 'node' || !isChange(body) || !hasHealthyQuorum(world, machine)) return
+      if (unit !== 'node' || !isChange(body) || !isAnswerOwed(machine)) return
       open.set(answer, { machine, verb: body.do, ring: steadyRing(world, machine), steadySince: now() })
       answer.then(
         output => end(answer, (output as { readonly stderr?: string } | null)?.stderr),
@@ -70,7 +80,7 @@ export function watchAvailability(world: World): () => void {
     for (const [answer, change] of open) {
       const ring = steadyRing(world, change.machine)
       if (ring === undefined || ring !== change.ring) Object.assign(change, { ring, steadySince: now() })
-      if (!hasHealthyQuorum(world, change.machine)) open.delete(answer)
+      if (!isAnswerOwed(change.machine)) open.delete(answer)
       else if (now() - change.steadySince >= answerTime) fail(answer, `has no answer after ${answerTime / 1000} s`)
     }
   }

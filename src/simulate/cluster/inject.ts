@@ -105,7 +105,7 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       if (kind === 'state-stale')
         for (const [name, change] of machine.definitions) if (change > 0) doubt(world, machine, name, 'action')
       if (kind === 'state-lost') machine.sockets.delete(unit)
-      for (const one of world.observers) one.stateLost?.(machine, unit)
+      for (const one of world.observers) one.stateLost?.(machine, unit, kind === 'state-stale' ? 'older' : undefined)
       return undefined
     case 'state-foreign':
       return void plantForeignState(world, machine, fault.action === 'twin')

@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
-import { clusterAt, membersAt, replicatorAt } from './daemon-state.ts'
+import { clusterAt, replicatorAt } from './daemon-state.ts'
 import { foreignResource } from './foreign-state.ts'
 import type { Fault } from './schedule.ts'
 import { request, whenRunning } from './system.ts'
@@ -42,9 +42,6 @@ export function runLifeCycle(world: World): LifeCycle {
   /** The daemons that have yet to accept the latest corosync.conf. */
   const outdated = new Set<Process>()
   let reloadedAt = 0
-  /** No ring has had a majority of the nodes since one was added. A removal then allows a quorum that is disjoint from an earlier one. */
-  let isGrowing = false
-  const hasMajority = (): boolean => site.machines.some(one => 2 * (membersAt(one)?.size ?? 0) > site.machines.length)
   const entryOf = ({ nodeid, name }: Machine): NodeConf => ({ id: nodeid, name, address: `10.0.1.${nodeid}`, votes: 1 })
 
   function* until(condition: () => boolean): Procedure {
@@ -101,7 +98,9 @@ export function runLifeCycle(world: World): LifeCycle {
   /** Waits until no daemon expects resources on the machine, and then unplugs it. */
   function* awaitRelease(old: Machine): Procedure {
     const isRemembered = (by: Machine): boolean => replicatorAt(by)?.witnessed.get(old.nodeid)?.name === old.name
-    yield* until(() => !old.processes.has('node') && !site.machines.some(isRemembered))
+    // Nobody switches an abandoned machine off before the cluster has decided to do without it.
+    const isUndecided = (): boolean => old === abandoned && old.on && !site.machines.some(one => replicatorAt(one)?.established)
+    yield* until(() => !old.processes.has('node') && !site.machines.some(isRemembered) && !isUndecided())
     setPower(world, old, false)
   }
 
@@ -143,10 +142,9 @@ export function runLifeCycle(world: World): LifeCycle {
       install(next)
       commission([...site.machines, next])
       writeFiles(site.machines)
-      isGrowing = true
     } else if (fault.kind === 'remove-node' && old && others.length >= 3) {
       yield* shutDown(old)
-      if (isGrowing) for (const one of world.observers) one.stateLost?.(old, 'node')
+      for (const one of world.observers) one.stateLost?.(old, 'node')
       commission(others)
       writeFiles(others)
     } else if (fault.kind !== 'add-node' && old && next?.nodeid === old.nodeid) yield* succeed(old, next, fault)
@@ -164,17 +162,14 @@ export function runLifeCycle(world: World): LifeCycle {
   world.observers.push({
     handlerFor: (process, kind) =>
       kind === 'Planned' && clusterAt(process.machine) ? signal => checkPlan(process, signal as Planned) : undefined,
-    // `spec/cluster/identity.mu` assumes that a delisted machine is off before the members that knew it restart.
     exited: ({ machine }) => {
       // A node that was turned away stays down until the operator tries again.
       if (machine.nodeid === abandoned?.nodeid) machine.notBefore.node = world.clock.now() + retryMs
-      if (abandoned && machine.nodeid !== abandoned.nodeid) setPower(world, abandoned, false)
     },
   })
   return {
     request: fault => void (fault.kind.endsWith('-node') && queue.push(carryOut(fault))),
     advance: () => {
-      isGrowing &&= !hasMajority()
       if (queue[0]?.next().done) queue.shift()
     },
     isBusy: () => queue.length > 0,

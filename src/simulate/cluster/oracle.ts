@@ -10,6 +10,7 @@ import type { Assumptions } from './assumptions.ts'
 import { clusterAt } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
 import { isIsolated } from './fabric.ts'
+import { type OwedChanges, watchOwedChanges } from './owed-changes.ts'
 import { plantedErrors } from './plan-errors.ts'
 import type { Unit } from './schedule.ts'
 import { replica } from './setup.ts'
@@ -23,6 +24,7 @@ export const monitors = [
   'GrantsApart',
   'TicketConverges',
   'ChangesKept',
+  'NoRevival',
   'FencedIsOff',
   'FreshScores',
   'QuorumOfItsRing',
@@ -32,11 +34,10 @@ export const monitors = [
 ]
 
 /** Reports the ground truth and the daemons' signals to the `monitors`. */
-export interface Oracle {
+export interface Oracle extends OwedChanges {
   /** Sends a signal to the monitors that span all sites. `text` describes the violation, if the signal causes one. */
   readonly sendSignal: (signal: Named, text: () => string) => void
   readonly activity: () => Activity
-  readonly quorumsIntersect: (site: Site) => boolean
   /** Whether any daemon of this kind has lost stored state. */
   readonly stateLost: (unit: Unit) => boolean
   /** How often a resource was active at both sites under faults that exceeded the assumptions. */
@@ -49,7 +50,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
   const [allSites, perSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
   const local = new Map(world.sites.map(site => [site, watchers(perSite, spec)]))
   const siteSignals = new Set(perSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
-  const intersecting = new Set(world.sites.filter(hasMajorityQuorum))
+  const owed = watchOwedChanges(world, site => sendSignal(local.get(site), { kind: 'ChangesOwed', now: false }, 0))
   const unitsWithLostState = new Set<Unit>()
   const isPlanted = plantedErrors(world)
   let excused = 0
@@ -101,7 +102,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
     sendSignal(allSites, { kind: 'Activated', role, most }, machine.index, text)
   }
 
-  for (const site of intersecting) sendSignal(local.get(site), { kind: 'QuorumsIntersect', always: true }, 0)
+  for (const site of world.sites) sendSignal(local.get(site), { kind: 'ChangesOwed', now: true }, 0)
   for (const machine of [...world.machines, ...world.satellites]) power(machine)
   world.observers.push({
     power,
@@ -125,16 +126,12 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
       const monitored = siteSignals.has(kind) && (kind === 'Execute' || !world.satellites.includes(machine))
       return monitored ? signal => sendToSite(machine, signal) : undefined
     },
-    stateLost: (machine, unit) => {
-      unitsWithLostState.add(unit)
-      if (unit === 'node' && intersecting.delete(machine.site as Site))
-        sendToSite(machine, { kind: 'QuorumsIntersect', always: false })
-    },
+    stateLost: (_, unit) => void unitsWithLostState.add(unit),
   })
   return {
     sendSignal: (signal, text) => sendSignal(allSites, signal, 0, text),
     activity: () => allSites.field('ActiveOnce', 'active') as Activity,
-    quorumsIntersect: site => intersecting.has(site),
+    ...owed,
     stateLost: unit => unitsWithLostState.has(unit),
     excused: () => excused,
   }
@@ -159,11 +156,6 @@ function signalText(signal: object): string {
   const { job, refusal } = signal as Partial<ActivationRefused>
   if (job && refusal) return `that the gate has refused ${job.task} of ${job.name}: ${refusal.kind}`
   return job ? `${job.task} of ${job.name}` : JSON.stringify(signal)
-}
-
-function hasMajorityQuorum({ conf: { quorum } }: Site): boolean {
-  const { twoNode, lastManStanding, allowDownscale, autoTieBreaker, device } = quorum
-  return !twoNode && !lastManStanding && !allowDownscale && !autoTieBreaker && !device
 }
 
 /** Whether the limit of this role holds across sites. */

@@ -40,7 +40,7 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   // `on-fail` and the gate may keep the troubled resource down until the operator has repaired it.
   if (world.setup.troubled && world.faults.size > 0) return true
   if (!overdue && cleansUpTrouble(world, operator)) return false
-  const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site)))
+  const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site) && !(oracle.mayWait(site) && waitsForCib(site))))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   supplyLostCib(world, operator)
@@ -52,7 +52,7 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   const { booth } = world.setup
   // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it. A quorum that has not seen
   // the grant starts a member without it.
-  const cibLost = oracle.stateLost('node') || !world.sites.every(oracle.quorumsIntersect)
+  const cibLost = !world.sites.every(oracle.areOwed)
   const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && cibLost)
   const wanted = expectedCounts(world, sites, operator.granted() && !grantLost)
   // The monitor no longer counts an excused holder, so after an excused overlap it gets only the roles whose true count is wrong.
@@ -70,10 +70,10 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
     ].join('; ')
   })
   if (world.faults.size === 0) operator.checkMarks()
-  for (const site of sites.filter(oracle.quorumsIntersect)) checkReplicas(site)
+  for (const site of sites.filter(oracle.areOwed)) checkReplicas(site)
   for (const site of sites)
     for (const machine of [...site.machines, ...site.remotes])
-      checkChanges(world, operator, machine, oracle.quorumsIntersect(site))
+      checkChanges(world, operator, machine, oracle.areOwed(site))
   return true
 }
 
@@ -105,6 +105,10 @@ function cannotFenceItself(machine: Machine): boolean {
   const { site } = machine
   if (site?.noQuorumPolicy !== 'suicide' || site.machines.some(isQuorate)) return false
   return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
+}
+
+function waitsForCib({ machines }: Site): boolean {
+  return machines.some(one => isQuorate(one) && replicatorAt(one)?.ringVerdict.hasNewest === false)
 }
 
 /** A site must recover despite the remaining faults if it has quorum and can fence each node. */
@@ -177,19 +181,19 @@ function expectedOwner(sites: readonly Site[], actual: Site | undefined, mustBeO
 }
 
 /** Compares the running resources with the acknowledged commands. `ChangesKept` checks only the revisions that nodes report. */
-function checkChanges(world: World, operator: Operator, machine: Machine, quorumsIntersect: boolean): void {
+function checkChanges(world: World, operator: Operator, machine: Machine, areOwed: boolean): void {
   const { name, site, resources, definitions } = machine
   const member = site?.remotes.includes(machine) ? site.machines.find(one => isRunning(one, 'node')) : machine
   const cluster = member && isRunning(machine, 'node') ? clusterAt(member) : clusterAt(machine)
   if (!cluster || !site) return
   const serial = serialOf(decrypted(cluster.source))
-  if (quorumsIntersect && operator.overwrote(site, serial))
+  if (areOwed && operator.overwrote(site, serial))
     violate(world, 'lostUpdate', `${name} runs change ${serial} of the CIB, although a later one was acknowledged`)
   for (const [resource, definition] of definitions) {
     if (!resources.has(resource)) continue
     // A resource of the text may stay in maintenance, and hold up the stops of others.
     const mayStay = isDrawn(resource) && resourceStatuses(cluster, []).some(one => one.maintenance)
-    if (quorumsIntersect && operator.inStandby(machine) && !mayStay)
+    if (areOwed && operator.inStandby(machine) && !mayStay)
       violate(world, 'staysInStandby', `${name} runs ${resource}`)
     const primitive = resource.split(':')[0] as string
     const isDeleted = !cluster.cib.resources.items.some(one => one.name === primitive)

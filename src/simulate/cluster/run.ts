@@ -13,6 +13,7 @@ import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { watchFencings } from './fencings.ts'
 import { watchHarmlessSteps } from './harmless-steps.ts'
 import { inject, whenDue } from './inject.ts'
+import { watchKeptValues } from './kept-values.ts'
 import { runLifeCycle } from './life-cycle.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
@@ -87,13 +88,14 @@ export async function runSchedule(
   const oracle = createOracle(world, spec, assumptions)
   const checkNotifications = watchNotifications(world)
   const contact = watchContact(world)
-  const textChecks = watchTexts(world, () => world.sites.every(oracle.quorumsIntersect))
+  const textChecks = watchTexts(world, () => world.sites.every(oracle.areOwed))
   const dryRuns = watchDryRuns(world, contact, predict, textChecks.predicted)
+  watchKeptValues(world, oracle.areOwed)
   const lifeCycle = runLifeCycle(world)
   const operator = createOperator(world, dryRuns, textChecks)
   for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks, watchFencings, watchReportedFailures])
     watch(world)
-  const [sampleAvailability, checkReplicas] = [watchAvailability(world), watchReplicas(world)]
+  const [sampleAvailability, checkReplicas] = [watchAvailability(world, oracle.mayWait), watchReplicas(world)]
   const harmlessSteps = watchHarmlessSteps(world)
   if (records) recordDaemons(world)
   const convergence = watchConvergence(world, oracle, operator, assumptions)

@@ -26,7 +26,7 @@ export interface TextChecks {
   readonly predicted: (prediction: Prediction) => void
 }
 
-/** `isReliable`: no acknowledged change may be lost, as it may with a state folder, or when two partitions have quorum. */
+/** `isReliable`: the acknowledged changes are still owed. */
 export function watchTexts(world: World, isReliable: () => boolean): TextChecks {
   const site = world.sites[0] as Site
   const machines = (): Machine[] => [...site.machines, ...site.remotes]

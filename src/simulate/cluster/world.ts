@@ -205,7 +205,8 @@ interface Observer {
   /** An operator, an agent or a member has sent a request to a control socket. */
   readonly requested?: (machine: Machine, unit: Unit, body: Request, answer: Promise<Json>) => void
   /** A state folder was lost, damaged or replaced by an older one. */
-  readonly stateLost?: (machine: Machine, unit: Unit) => void
+  /** `older`: the folder has been replaced by an earlier copy of itself. */
+  readonly stateLost?: (machine: Machine, unit: Unit, how?: 'older') => void
 }
 
 export const folders: Readonly<Record<Unit, string>> = { node: '/var/lib/muster', booth: '/var/lib/booth' }

@@ -54,7 +54,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   ],
   'the files beside the state': [
     'SaveCib', 'FirstCib', 'RemoteStarted', 'StateSetAside', 'Superseded', 'Discarded', 'Loaded', 'Reconfigured',
-    'ConfirmationDecided', 'ResetUnproven', 'StateMayBeOutdated', 'ActiveSinceBoot',
+    'ConfirmationDecided', 'ResetUnproven', 'StateMayBeOutdated', 'ActiveSinceBoot', 'HeirsChanged',
   ],
   "a ticket's handler": [
     'RunHandler', 'KillHandler',
@@ -67,7 +67,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'HandGrantFound', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',
-    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound',
+    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound', 'Serving',
   ],
 }
 

@@ -118,13 +118,13 @@ const settings: Settings<AgentRulesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 36, column: 8, text: 'node in quorate and not now' },
-  /* 1 */ { kind: 'assign', file, line: 36, column: 38, text: 'announcing := announcing + { node }', field: 'announcing' },
-  /* 2 */ { kind: 'assign', file, line: 37, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 3 */ { kind: 'if', file, line: 40, column: 8, text: 'from == node and reportsNoQuorum(msg)' },
-  /* 4 */ { kind: 'assign', file, line: 40, column: 48, text: 'announcing := announcing - { node }', field: 'announcing' },
-  /* 5 */ { kind: 'assert', file, line: 43, column: 24, text: 'job.task != taskStart or node in quorate + announcing' },
-  /* 6 */ { kind: 'assert', file, line: 45, column: 53, text: 'false' },
+  /* 0 */ { kind: 'if', file, line: 35, column: 8, text: 'node in quorate and not now' },
+  /* 1 */ { kind: 'assign', file, line: 35, column: 38, text: 'announcing := announcing + { node }', field: 'announcing' },
+  /* 2 */ { kind: 'assign', file, line: 36, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 3 */ { kind: 'if', file, line: 39, column: 8, text: 'from == node and reportsNoQuorum(msg)' },
+  /* 4 */ { kind: 'assign', file, line: 39, column: 48, text: 'announcing := announcing - { node }', field: 'announcing' },
+  /* 5 */ { kind: 'assert', file, line: 42, column: 24, text: 'job.task != taskStart or node in quorate + announcing' },
+  /* 6 */ { kind: 'assert', file, line: 44, column: 53, text: 'false' },
 ]
 
 const rules: Rules<AgentRulesConfig, AgentRulesState> = {

@@ -1,0 +1,92 @@
+/// Checks `cluster/authority`: whichever nodes are lost, a ring that acts has each acknowledged change (`neverMissed`), and none is ever
+/// kept aside. cluster/mutants/authority leaves out each clause.
+
+use cluster/messages: FirstCib
+use cluster/replication/claims: HeirsChanged, HeirsFound
+use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
+use cluster/controller: Controller
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: Replicator
+use cluster/models/abstract-ring: BootAlone, DaemonExited, Kill, Part, RoomPort, Rooms, Tear
+use cluster/models/cibs: sized, withQuorumPolicy
+use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/editor: Editor, PromptDisk
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, Trials
+
+/// Stands in for the runtime's record of the heirs, at its most generous: the next daemon always finds it.
+machine HeirsRecord {
+  durable {
+    recorded: HeirsChanged? = None
+  }
+  on HeirsChanged as now { recorded := Some(now) }
+  on FirstCib {
+    if recorded is Some(it) { emit HeirsFound(heirs: it.heirs, revision: it.revision) }
+  }
+}
+
+stack WithHeirs = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, HeirsRecord, Leases, FenceScheduler, Fencer,
+  Controller, Executor, Trials, Console
+
+/// Either node of a pair can be quorate alone, also after a restart, as with a quorum device.
+model PairAuthority of ClusterGuarantees {
+  nodes members: 2 of WithHeirs {
+    RoomPort { room: 3, quorum: 1, nodes: 2 },
+    Controller { initial: sized(2), comparesPlans: false },
+    Console { base: sized(2) },
+    Replicator { comparesDigests: false }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after DaemonExited
+    restarts
+  }
+  always noneKeptAside: forall n in members: n.discarded == []
+  within rings: forall o in room: o.highest <= 6
+}
+
+/// The pair splits at any moment of a change on either side, and the fenced node may come up alone.
+model SplitPairChanges of PairAuthority {
+  world {
+    operator Part(alone in { 2 }) at room <= 1
+    operator BootAlone at room <= 1
+    operator Command(wish in { Replace }) at members <= 1
+  }
+  sometimes survivorChanges: Replace in 1.acknowledged and 1.heirs == { 1 } and 1.revision.ring.seq > 2
+  sometimes waits: 2.up and not 2.Replicator.ringVerdict.hasNewest
+  expect holds, distinct 1
+}
+
+/// The daemons end one after the other, and each may come up alone.
+model PairRestartsAlone of PairAuthority {
+  world {
+    operator Kill at members <= 2
+    operator BootAlone at room <= 1
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  sometimes lastContinues: 1.up and 1.mayAct and 1.replicas == { 1 } and 1.ownCommitState.restored
+  expect holds, distinct 1
+}
+
+/// The pair splits while a node shuts down, which the other may already have recorded.
+model SplitDuringShutdown of PairAuthority {
+  world {
+    operator Command(wish in { Shutdown }) at { 2 } <= 1
+    operator Tear(alone in { 1 }) at room <= 1
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  expect holds, distinct 1
+}
+
+/// Without quorum, either node may change the CIB.
+model QuorumIgnored of SplitPairChanges {
+  nodes members {
+    RoomPort { quorum: 2 },
+    Controller { initial: withQuorumPolicy(sized(2), "ignore") },
+    Console { base: withQuorumPolicy(sized(2), "ignore") }
+  }
+  monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
+  expect holds, distinct 1
+}

@@ -1,0 +1,92 @@
+/* Decides from outside whether a site still owes its acknowledged changes. src/docs/reference/excuses.md has the reasons. */
+
+import type { Announce } from '../../../gen/cluster/messages.ts'
+import type { Acknowledged, InForce } from '../../../gen/cluster/properties.ts'
+import { isFencingEnabled } from '../../../gen/cluster/gate/limits.ts'
+import { ignoresQuorum } from '../../../gen/cluster/authority.ts'
+import { clusterAt, membersAt } from './daemon-state.ts'
+import { diskKinds } from './schedule.ts'
+import { hadFault, type Machine, type Process, type Site, type World } from './world.ts'
+
+export interface OwedChanges {
+  readonly areOwed: (site: Site) => boolean
+  /** Whether no node of the site can know that it has the newest CIB while some are absent. */
+  readonly mayWait: (site: Site) => boolean
+}
+
+const forcing = ['CibSupplied', 'WaitOverridden']
+
+/** `onExcused` is called before the monitors hear of the event that is excused. */
+export function watchOwedChanges(world: World, onExcused: (site: Site) => void): OwedChanges {
+  const excused = new Set<Site>()
+  /** The machines whose disks have the last acknowledged change. */
+  const copies = new Map<Site, Set<Machine>>()
+  const [witnesses, forgetful] = [new WeakSet<Process>(), new Set<Machine>()]
+
+  function excuse(site: Site, why: string): void {
+    if (excused.has(site)) return
+    excused.add(site)
+    world.log('oracle', `[acknowledged changes are no longer owed: ${why}]`)
+    onExcused(site)
+  }
+
+  function acknowledged(machine: Machine, site: Site, { unstored }: Acknowledged): void {
+    copies.set(site, new Set(site.machines.filter(one => membersAt(machine)?.has(one.nodeid) && !unstored.has(one.nodeid))))
+  }
+
+  function inForce(process: Process, site: Site, { ring, revision }: InForce): void {
+    const { machine } = process
+    const cib = clusterAt(machine)?.cib
+    witnesses.add(process)
+    forgetful.delete(machine)
+    if (revision.epoch === 0 && revision.ring.seq === ring.seq && copies.has(site))
+      excuse(site, 'a ring of empty folders has founded a cluster')
+    if (!hadFault(world, machine, diskKinds, 0)) copies.get(site)?.add(machine)
+    const isSplit = site.machines.some(one => one.on && !membersAt(machine)?.has(one.nodeid))
+    if (cib && isSplit && hasDisjointQuorums(site) && (!isFencingEnabled(cib) || site.unfences))
+      excuse(site, 'no fencing stops the daemon of the other side')
+  }
+
+  world.observers.push({
+    handlerFor: (process, kind) => {
+      const { machine } = process
+      const { site } = machine
+      if (!site || process.unit !== 'node') return undefined
+      if (kind === 'Acknowledged') return signal => acknowledged(machine, site, signal as Acknowledged)
+      if (kind === 'InForce') return signal => inForce(process, site, signal as InForce)
+      if (kind !== 'Announce') return undefined
+      return signal => {
+        if (forcing.includes((signal as Announce).word.kind)) excuse(site, 'the operator has forced the ring to act')
+      }
+    },
+    stateLost: (machine, unit, how) => {
+      const { site } = machine
+      if (!site || unit !== 'node') return
+      forgetful.add(machine)
+      if (how === 'older') excuse(site, 'a state folder has gone back in time')
+      if (copies.get(site)?.delete(machine) && copies.get(site)?.size === 0) excuse(site, 'every copy is lost')
+    },
+  })
+
+  function mayWait(site: Site): boolean {
+    const hasWitness = site.machines.some(({ processes }) => {
+      const process = processes.get('node')
+      return process !== undefined && witnesses.has(process) && !process.terminating
+    })
+    return site.machines.some(one => forgetful.has(one)) || (hasDisjointQuorums(site) && (!hasWitness || site.unfences))
+  }
+  return { areOwed: site => !excused.has(site), mayWait }
+}
+
+export function hasDisjointQuorums({ conf, currentConf, machines }: Site): boolean {
+  const isIgnored = machines.some(one => {
+    const cluster = clusterAt(one)
+    return cluster !== undefined && ignoresQuorum(cluster.cib)
+  })
+  return (
+    isIgnored ||
+    [conf.quorum, currentConf.quorum].some(
+      one => one.twoNode || one.lastManStanding || one.allowDownscale || one.autoTieBreaker || one.device,
+    )
+  )
+}
