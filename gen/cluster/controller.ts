@@ -1291,7 +1291,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(335, alter(state.replica, { cluster }))
+  state.replica = x.wrote(336, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1302,15 +1302,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(336, emptySet<NodeId>())
+  state.members = x.wrote(337, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(337, installed)
-  state.members = x.wrote(338, all)
+  state.ring = x.wrote(338, installed)
+  state.members = x.wrote(339, all)
 }
 
 /**
@@ -1320,14 +1320,14 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  */
 function onSynchronized(x: ControllerWork, { cluster, changed, verdict }: Synchronized): void {
   const { state } = x
-  state.ringVerdict = x.wrote(339, verdict)
+  state.ringVerdict = x.wrote(340, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(340, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(341, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1340,9 +1340,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(341, now !== state.quorate)) return x.refuse(341) // the value is unchanged
-  state.quorate = x.wrote(342, now)
-  if (x.asked(343, has(keysOf(state.reports), self))) {
+  if (!x.asked(342, now !== state.quorate)) return x.refuse(342) // the value is unchanged
+  state.quorate = x.wrote(343, now)
+  if (x.asked(344, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1352,9 +1352,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    344,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:243:18'),
-  )) return x.refuse(344)
+    345,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:244:18'),
+  )) return x.refuse(345)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1362,11 +1362,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(345, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(345)
-  state.unsavedSighting = x.wrote(346, null)
-  if (x.asked(347, state.reportAwaitsSave)) {
+  if (!x.asked(346, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(346)
+  state.unsavedSighting = x.wrote(347, null)
+  if (x.asked(348, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(348, state.quorumAwaitsSave)) {
+  } else if (x.asked(349, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1374,8 +1374,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(349, !established)) {
-    state.seen = x.wrote(350, emptyMap<NodeId, number>())
+  if (x.asked(350, !established)) {
+    state.seen = x.wrote(351, emptyMap<NodeId, number>())
   }
 }
 
@@ -1386,11 +1386,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    351,
+    352,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    352,
+    353,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1398,7 +1398,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(353, true)
+  state.mayBeOutdated = x.wrote(354, true)
 }
 
 /**
@@ -1409,50 +1409,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(354, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(355, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(355, same(theirs2, state.ring))) {
+      if (x.asked(356, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(356, has(keysOf(state.reports), from2))) {
+      if (x.asked(357, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(357, has(keysOf(state.reports), from2))) {
+      if (x.asked(358, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(358, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(359, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(359, same(theirs3, state.ring))) {
+      if (x.asked(360, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(360, same(theirs4, state.ring))) {
-        if (x.asked(361, fencer === self)) {
+      if (x.asked(361, same(theirs4, state.ring))) {
+        if (x.asked(362, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1460,7 +1460,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(362, has(keysOf(state.reports), from2))) {
+      if (x.asked(363, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1488,27 +1488,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(363, done2)) {
+      if (x.asked(364, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(364, holdsUpDeadMan(x, node2))) {
+      if (x.asked(365, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(365, done3)) {
+      if (x.asked(366, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(366, !state.unfencingFailed)) {
+      if (x.asked(367, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1520,7 +1520,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(367, has(keysOf(state.reports), from2))) {
+      if (x.asked(368, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1528,15 +1528,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(368, same(theirs, state.ring))) {
+      if (x.asked(369, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(369, same(theirs2, state.ring))) {
-        if (x.asked(370, fencer === self)) {
+      if (x.asked(370, same(theirs2, state.ring))) {
+        if (x.asked(371, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1544,7 +1544,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(371, has(keysOf(state.reports), from2))) {
+      if (x.asked(372, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1556,14 +1556,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(372, same(theirs3, state.ring))) {
+      if (x.asked(373, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(373, same(theirs4, state.ring))) {
+      if (x.asked(374, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1574,7 +1574,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(374, same(theirs5, state.ring))) {
+      if (x.asked(375, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1601,14 +1601,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(375, probes)
-  state.survived = x.wrote(376, sameBoot)
+  state.inherited = x.wrote(376, probes)
+  state.survived = x.wrote(377, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(377, true)
+  state.resetUnproven = x.wrote(378, true)
   doubtOwnRoles(x)
 }
 
@@ -1620,12 +1620,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    378,
+    379,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(378)
-  state.own = x.wrote(379, afterResult(x, state.own, job, ending))
+  )) return x.refuse(379)
+  state.own = x.wrote(380, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1635,32 +1635,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(380, done2 && action !== 'on')) {
-    state.fenced = x.wrote(381, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(381, done2 && action !== 'on')) {
+    state.fenced = x.wrote(382, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(382, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(383, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(383, has(state.rebooting, node) && has(state.members, node))) return x.refuse(383)
+  if (!x.asked(384, has(state.rebooting, node) && has(state.members, node))) return x.refuse(384)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(384, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(385, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(385, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(386, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1682,7 +1682,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(386, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(387, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1693,14 +1693,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(387, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+      if (x.asked(388, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
         setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:33:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(388, !has(online(x), node3))) {
+      if (x.asked(389, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1712,14 +1712,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(389, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(390, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(390, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(391, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1739,7 +1739,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(391, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(392, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1749,12 +1749,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(392, unsure)
-  if (x.asked(393, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(393, unsure)
+  if (x.asked(394, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(394, state.phase === 'Acting')) {
+  if (x.asked(395, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1762,11 +1762,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(395, !same(written, state.attributes))) return x.refuse(395) // nothing has changed
+  if (!x.asked(396, !same(written, state.attributes))) return x.refuse(396) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(396, written)
+  state.attributes = x.wrote(397, written)
   // the first transition on this ring will use them
-  if (!x.asked(397, state.phase === 'Acting')) return x.refuse(397)
+  if (!x.asked(398, state.phase === 'Acting')) return x.refuse(398)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1805,7 +1805,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(398, true)
+  state.held = x.wrote(399, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1816,13 +1816,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(399, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(399)
+  if (!x.asked(400, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(400)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:85:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:88:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      400,
+      401,
       hostOf(
         valueAt(
           state.steps,
@@ -1835,7 +1835,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(401, true)
+  state.held = x.wrote(402, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1858,12 +1858,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(402, state.held || !same(without2, state.unheard))) return x.refuse(402)
-  if (x.asked(403, !same(without2, state.unheard))) {
+  if (!x.asked(403, state.held || !same(without2, state.unheard))) return x.refuse(403)
+  if (x.asked(404, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(404, false)
-  state.unheard = x.wrote(405, without2)
+  state.held = x.wrote(405, false)
+  state.unheard = x.wrote(406, without2)
   afterEvent(x)
 }
 
@@ -1871,7 +1871,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(406, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(406)
+  if (!x.asked(407, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(407)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1884,7 +1884,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(407, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(408, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1897,7 +1897,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(408, id === shutdownBarrierId)) return x.refuse(408) // the answer is for the runtime
+  if (!x.asked(409, id === shutdownBarrierId)) return x.refuse(409) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1905,7 +1905,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(409, state.phase === 'Acting')) {
+  if (x.asked(410, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1914,12 +1914,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(410, state.phase === 'Acting' && self === senior(x))) return x.refuse(410)
+  if (!x.asked(411, state.phase === 'Acting' && self === senior(x))) return x.refuse(411)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    411,
+    412,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1928,15 +1928,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(412, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(413, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    413,
+    414,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(413)
+  )) return x.refuse(414)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1969,23 +1969,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(414, sendsTicks(x))) return x.refuse(414) // another member keeps the time
+  if (!x.asked(415, sendsTicks(x))) return x.refuse(415) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(415, state.phase === 'Acting')) return x.refuse(415) // a new ring gets a transition anyway
+  if (!x.asked(416, state.phase === 'Acting')) return x.refuse(416) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(416, size(instances) !== 0)) return x.refuse(416) // nothing was left active
+  if (!x.asked(417, size(instances) !== 0)) return x.refuse(417) // nothing was left active
   state.roles = x.wrote(
-    417,
+    418,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -1993,7 +1993,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(418, state.dissenter !== null)) {
+  if (x.asked(419, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2001,9 +2001,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(419, 'PatientPlan')
+  state.delayedPlan = x.wrote(420, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(420, usesTickets || afterHalt)) {
+  if (x.asked(421, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2012,9 +2012,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(421, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(422, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(422, usesTickets)) {
+  } else if (x.asked(423, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2022,17 +2022,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(423, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(424, null)
+  if (x.asked(424, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(425, null)
   }
-  state.delayedPlan = x.wrote(425, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(426, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(426, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(427, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2050,14 +2050,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(427, 'HungPlan')
+  state.abandonedFor = x.wrote(428, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(428, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(429, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2202,8 +2202,9 @@ function setDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(11, 'Waiting')
-  state.reports = x.wrote(12, emptyMap<NodeId, MemberStatus>())
-  state.knowledge = x.wrote(13, emptyMap<NodeId, Knowledge>())
+  state.ringVerdict = x.wrote(12, unchallenged)
+  state.reports = x.wrote(13, emptyMap<NodeId, MemberStatus>())
+  state.knowledge = x.wrote(14, emptyMap<NodeId, Knowledge>())
   forgetDelayedReport(x)
   setNeverQuorate(x, emptySet<NodeId>())
   forgetPlanners(x)
@@ -2217,30 +2218,30 @@ function suspend(x: ControllerWork): void {
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(14, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(15, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
   reportSurvival(x)
-  if (x.asked(15, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(16, state.ring.seq)
+  if (x.asked(16, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(17, state.ring.seq)
   }
   reportFenced(x)
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:98:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:99:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:102:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:103:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:100:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:100:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:101:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:101:59'))),
         ),
       ] as const
     ),
@@ -2267,19 +2268,19 @@ function sendStatusReport(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function receiveReport(x: ControllerWork, from2: NodeId, report: MemberStatus, known: Knowledge): void {
   const { self, state } = x
-  state.reports = x.wrote(17, put(state.reports, from2, report))
-  state.knowledge = x.wrote(18, put(state.knowledge, from2, known))
-  if (x.asked(19, known.neverQuorate)) {
+  state.reports = x.wrote(18, put(state.reports, from2, report))
+  state.knowledge = x.wrote(19, put(state.knowledge, from2, known))
+  if (x.asked(20, known.neverQuorate)) {
     setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
   }
-  if (x.asked(20, !known.canPlan)) {
+  if (x.asked(21, !known.canPlan)) {
     notePlanner(x, from2, false)
   }
   addDeletions(x, known.deletions)
-  if (x.asked(21, from2 === self && report.quorate !== state.quorate)) {
+  if (x.asked(22, from2 === self && report.quorate !== state.quorate)) {
     announceQuorum(x)
   }
-  if (x.asked(22, subset(state.members, keysOf(state.reports)))) {
+  if (x.asked(23, subset(state.members, keysOf(state.reports)))) {
     buildStatus(x)
   }
 }
@@ -2288,11 +2289,11 @@ function receiveReport(x: ControllerWork, from2: NodeId, report: MemberStatus, k
 function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
   const { state } = x
   state.reports = x.wrote(
-    23,
+    24,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:144:48'), { quorate: now }),
     ),
   )
 }
@@ -2301,14 +2302,14 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
 function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   state.reports = x.wrote(
-    24,
+    25,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:145:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:146:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:145:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:146:38').own,
           job,
           ending,
         ),
@@ -2321,16 +2322,16 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
   const { self, state } = x
   state.reports = x.wrote(
-    25,
+    26,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2339,16 +2340,16 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       }),
     ),
   )
-  if (x.asked(26, node !== from2)) {
+  if (x.asked(27, node !== from2)) {
     state.knowledge = x.wrote(
-      27,
+      28,
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:149:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:149:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:150:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:150:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:149:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:150:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2356,7 +2357,7 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       ),
     )
   }
-  if (x.asked(28, from2 === self)) {
+  if (x.asked(29, from2 === self)) {
     forgetFenced(x, node)
   }
 }
@@ -2365,13 +2366,13 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
 function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
   const { state } = x
   state.reports = x.wrote(
-    29,
+    30,
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:153:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:154:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:153:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:154:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2383,13 +2384,13 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
 function noteProbed(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(30, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(31, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        31,
+        32,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:159:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:160:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2409,46 +2410,46 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      32,
+      33,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(33, n === self)) {
+    if (x.asked(34, n === self)) {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:172:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:18').unprobed.items) {
       state.reports = x.wrote(
-        34,
+        35,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:174:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:174:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(35, n === self)) {
+      if (x.asked(36, n === self)) {
         execute(x, job, null, -1)
       }
     }
     state.reports = x.wrote(
-      36,
+      37,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:176:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:177:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2462,26 +2463,26 @@ function admitSurvivors(x: ControllerWork): void {
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(37, 'Acting')
-  if (x.asked(38, tracksSurvivors(x))) {
+  x.become(38, 'Acting')
+  if (x.asked(39, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   mergeSightings(x)
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(39, has(state.members, n))) {
+    if (x.asked(40, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:196:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:196:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:197:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:197:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:197:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:198:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:197:9',
+          'spec/cluster/controller/status-exchange.mu:198:9',
         ),
       })
     } else {
@@ -2490,21 +2491,21 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:199:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:200:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:199:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:200:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:199:9',
+          'spec/cluster/controller/status-exchange.mu:200:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:202:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:203:78'))
     ).map(([n2, h2]) => n2),
   )
-  if (x.asked(40, size(down) !== 0)) {
+  if (x.asked(41, size(down) !== 0)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: down }))
   }
   mergeDoubts(x)
@@ -2514,34 +2515,34 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:206:16',
+      'spec/cluster/controller/status-exchange.mu:207:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:208:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:209:51'),
     ),
   })
   beginReplica(x, cib)
   mergeRoles(x)
   shareDeletions(x)
   state.waits = x.wrote(
-    41,
+    42,
     state.reports.values.every(r3 => r3.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(42, state.waits)) {
+  if (x.asked(43, state.waits)) {
     x.arm(startupTimeout, config.joining)
   } else {
-    state.fresh = x.wrote(43, false)
+    state.fresh = x.wrote(44, false)
   }
   adoptCarryover(x)
   state.reports = x.wrote(
-    44,
+    45,
     mapValues(state.reports, (r4, n4) => withoutConsumedFields(r4, has(keysOf(state.replica.cluster.hosts), n4))),
   )
-  state.knowledge = x.wrote(45, emptyMap<NodeId, Knowledge>())
+  state.knowledge = x.wrote(46, emptyMap<NodeId, Knowledge>())
   updateQuorum(x)
   afterEvent(x)
 }
@@ -2552,7 +2553,7 @@ function buildStatus(x: ControllerWork): void {
  */
 function updateQuorum(x: ControllerWork): void {
   setQuorum(x, quorum(x))
-  if (x.asked(46, quorum(x))) {
+  if (x.asked(47, quorum(x))) {
     noteQuorum(x)
   }
   abortTransition(x, 'the membership or quorum has changed')
@@ -2563,22 +2564,22 @@ function updateQuorum(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function endStartup(x: ControllerWork): void {
   const { state } = x
-  state.waits = x.wrote(47, false)
-  state.fresh = x.wrote(48, false)
+  state.waits = x.wrote(48, false)
+  state.fresh = x.wrote(49, false)
 }
 
 /** spec/cluster/controller/sightings.mu */
 function recordMembers(x: ControllerWork): void {
   const { state } = x
   // a newcomer can start nothing on this ring
-  if (!x.asked(49, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
+  if (!x.asked(50, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
   state.seen = x.wrote(
-    50,
+    51,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
-  if (!x.asked(51, !subset(state.members, state.companions))) return // no newcomer has to be saved
-  state.companions = x.wrote(52, state.members)
-  state.unsavedSighting = x.wrote(53, state.ring.seq)
+  if (!x.asked(52, !subset(state.members, state.companions))) return // no newcomer has to be saved
+  state.companions = x.wrote(53, state.members)
+  state.unsavedSighting = x.wrote(54, state.ring.seq)
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
 }
 
@@ -2586,8 +2587,8 @@ function recordMembers(x: ControllerWork): void {
 function reportWhenSaved(x: ControllerWork): void {
   const { state } = x
   recordMembers(x)
-  state.reportAwaitsSave = x.wrote(54, mustAwaitSave(x))
-  if (x.asked(55, !state.reportAwaitsSave)) {
+  state.reportAwaitsSave = x.wrote(55, mustAwaitSave(x))
+  if (x.asked(56, !state.reportAwaitsSave)) {
     sendStatusReport(x)
   }
 }
@@ -2596,8 +2597,8 @@ function reportWhenSaved(x: ControllerWork): void {
 function announceQuorum(x: ControllerWork): void {
   const { state } = x
   recordMembers(x)
-  state.quorumAwaitsSave = x.wrote(56, state.quorate && mustAwaitSave(x))
-  if (x.asked(57, !state.quorumAwaitsSave)) {
+  state.quorumAwaitsSave = x.wrote(57, state.quorate && mustAwaitSave(x))
+  if (x.asked(58, !state.quorumAwaitsSave)) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
   }
 }
@@ -2605,21 +2606,21 @@ function announceQuorum(x: ControllerWork): void {
 /** spec/cluster/controller/sightings.mu */
 function keepCompanions(x: ControllerWork, along: SortedSet<NodeId>): void {
   const { state } = x
-  state.companions = x.wrote(58, intersect(state.companions, along))
+  state.companions = x.wrote(59, intersect(state.companions, along))
 }
 
 /** spec/cluster/controller/sightings.mu */
 function forgetDelayedReport(x: ControllerWork): void {
   const { state } = x
-  state.reportAwaitsSave = x.wrote(59, false)
-  state.quorumAwaitsSave = x.wrote(60, false)
+  state.reportAwaitsSave = x.wrote(60, false)
+  state.quorumAwaitsSave = x.wrote(61, false)
 }
 
 /** spec/cluster/controller/sightings.mu */
 function mergeSightings(x: ControllerWork): void {
   const { state } = x
   state.seen = x.wrote(
-    61,
+    62,
     merge(
       state.seen,
       mapOf<NodeId, number>(
@@ -2630,12 +2631,12 @@ function mergeSightings(x: ControllerWork): void {
     ),
   )
   state.asOf = x.wrote(
-    62,
+    63,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n2 => [n2, state.ring.seq] as const))),
   )
   for (const n3 of without(keysOf(state.replica.cluster.hosts), state.members).items) {
     state.seen = x.wrote(
-      63,
+      64,
       put(
         state.seen,
         n3,
@@ -2646,7 +2647,7 @@ function mergeSightings(x: ControllerWork): void {
       ),
     )
     state.asOf = x.wrote(
-      64,
+      65,
       put(
         state.asOf,
         n3,
@@ -2665,10 +2666,10 @@ function mergeSightings(x: ControllerWork): void {
 /** Runs after each event. (spec/cluster/controller/sightings.mu) */
 function reviewStanding(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(65, state.standing !== 'Recognised')) return // it cannot change
+  if (!x.asked(66, state.standing !== 'Recognised')) return // it cannot change
   const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
   state.standing = x.wrote(
-    66,
+    67,
     !quorum(x)
       ? 'Unrecognised'
       : absent.values.every(
@@ -2682,13 +2683,13 @@ function reviewStanding(x: ControllerWork): void {
 /** spec/cluster/controller/inherited.mu */
 function outdateInherited(x: ControllerWork, changed: SortedSet<string>): void {
   const { state } = x
-  state.inherited = x.wrote(67, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.inherited = x.wrote(68, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
 }
 
 /** spec/cluster/controller/inherited.mu */
 function forgetInherited(x: ControllerWork, job: Job): void {
   const { state } = x
-  state.inherited = x.wrote(68, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
+  state.inherited = x.wrote(69, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
 }
 
 /**
@@ -2698,10 +2699,10 @@ function forgetInherited(x: ControllerWork, job: Job): void {
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(69, changed || !isConfigured(job, state.replica.cluster.cib))) {
+    if (x.asked(70, changed || !isConfigured(job, state.replica.cluster.cib))) {
       execute(x, job, null, -1)
       outdateOwn(x, setOf<string>([job.name]))
-      if (x.asked(70, state.mayBeOutdated && !isConfigured(job, state.replica.cluster.cib))) {
+      if (x.asked(71, state.mayBeOutdated && !isConfigured(job, state.replica.cluster.cib))) {
         recordStray(x, job)
       }
     }
@@ -2714,13 +2715,13 @@ function probeInherited(x: ControllerWork): void {
  */
 function reportSurvival(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(71, state.survived && tracksSurvivors(x))) {
+  if (x.asked(72, state.survived && tracksSurvivors(x))) {
     markOwnSurvivor(x)
   }
-  state.survived = x.wrote(72, false)
-  if (x.asked(73, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+  state.survived = x.wrote(73, false)
+  if (x.asked(74, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
     markOwnProbeFirst(x, false)
-    state.resetUnproven = x.wrote(74, false)
+    state.resetUnproven = x.wrote(75, false)
   }
 }
 
@@ -2729,8 +2730,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(75, host === place(x))) {
-    state.own = x.wrote(76, withFailuresCleared(state.own, name2))
+  if (x.asked(76, host === place(x))) {
+    state.own = x.wrote(77, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2738,8 +2739,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
 function setFailCount(x: ControllerWork, host: number, entry: FailCountEntry): void {
   const { state } = x
   setHostHistory(x, host, withFailCountSet(hostHistory(x, host), entry))
-  if (x.asked(77, host === place(x))) {
-    state.own = x.wrote(78, withFailCountSet(state.own, entry))
+  if (x.asked(78, host === place(x))) {
+    state.own = x.wrote(79, withFailCountSet(state.own, entry))
   }
   abortTransition(x, 'an operator has set a fail count')
 }
@@ -2749,8 +2750,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(79, host === place(x))) {
-    state.own = x.wrote(80, withoutHistory(state.own, name2))
+  if (x.asked(80, host === place(x))) {
+    state.own = x.wrote(81, withoutHistory(state.own, name2))
   }
 }
 
@@ -2760,12 +2761,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(81, has(nodes, self))) {
-    state.own = x.wrote(82, afterCleanup(state.own, cleanup, names))
+  if (x.asked(82, has(nodes, self))) {
+    state.own = x.wrote(83, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(83, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(84, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2779,8 +2780,8 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(84, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(85, withStoppedInDoubt(state.own, names))
+  if (!x.asked(85, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(86, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2792,7 +2793,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  state.own = x.wrote(86, withPending(x, state.own, job, route))
+  state.own = x.wrote(87, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2802,8 +2803,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(87, h === place(x))) return // another node cancels it
-  state.own = x.wrote(88, withoutMonitor(state.own, job))
+  if (!x.asked(88, h === place(x))) return // another node cancels it
+  state.own = x.wrote(89, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2812,8 +2813,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(89, h === place(x))) {
-    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(90, h === place(x))) {
+    state.own = x.wrote(91, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2821,8 +2822,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(91, h === place(x))) {
-    state.own = x.wrote(92, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(92, h === place(x))) {
+    state.own = x.wrote(93, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2832,19 +2833,19 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(93, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(94, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(94, asSurvivor(state.own))
+  state.own = x.wrote(95, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(95, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(96, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2855,7 +2856,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(96, has(keysOf(state.reports), from2))) {
+    if (x.asked(97, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2870,21 +2871,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     const isKnownFailure = repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(97, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(98, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
     }
-    if (x.asked(98, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(99, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(99, from2 === self)) {
+      if (x.asked(100, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(100, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(101, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(101, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(102, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
-    if (x.asked(102, size(mine) !== 0)) {
+    if (x.asked(103, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h)))
     }
   }
@@ -2897,13 +2898,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    103,
+    104,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    104,
+    105,
     given(
       place(x),
       it =>
@@ -2920,10 +2921,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(105, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(106, requests)
-  if (x.asked(107, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(108, false)
+  if (!x.asked(106, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(107, requests)
+  if (x.asked(108, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(109, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -2937,11 +2938,11 @@ function fenceRivals(x: ControllerWork): void {
   const { state } = x
   const waiting = keepKeys(state.replica.cluster.hosts, without(rivals(x), keysOf(state.fencing)))
   // no fencing of a rival is held up
-  if (!x.asked(109, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
-  if (!x.asked(110, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
+  if (!x.asked(110, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
+  if (!x.asked(111, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
   // the fallback will fence them
   if (!x.asked(
-    111,
+    112,
     $attempt<Transition>(
       () => $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib),
     ) !== null,
@@ -2951,7 +2952,7 @@ function fenceRivals(x: ControllerWork): void {
   )
   if (transition !== null) {
     const actions = fencingIn(mapValues(canonicalSteps(transition), s => alter(s, { begun: true })))
-    if (!x.asked(112, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
+    if (!x.asked(113, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
     prepareFencing(x, transition.work)
     requestFencing(
       x,
@@ -3004,13 +3005,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(113, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(114, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(114, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(115, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:127:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:130:30')))
-  if (x.asked(115, !alive)) {
+  if (x.asked(116, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3020,12 +3021,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(116, alive || size(over) === 0)) {
+  if (x.asked(117, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(117, node === self)) {
+  if (x.asked(118, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3036,7 +3037,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    118,
+    119,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:152:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3051,7 +3052,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(119, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(120, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3060,7 +3061,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(120, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(121, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3074,41 +3075,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(121, emptySet<NodeId>())
+  state.fenced = x.wrote(122, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(122, true)
+  state.deadManFailed = x.wrote(123, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(123, true)
+  state.unfencingFailed = x.wrote(124, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(124, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(125, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(125, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(126, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(126, emptySet<string>())
+  state.doubted = x.wrote(127, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(127, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(128, union(state.doubted, known.doubted))
   }
 }
 
@@ -3116,16 +3117,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(128, plan.doubted)
-  state.exposed = x.wrote(129, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(130, routesOf(state.steps, work))
+  state.doubted = x.wrote(129, plan.doubted)
+  state.exposed = x.wrote(130, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(131, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(131, size(state.doubted) !== 0)
-  state.routes = x.wrote(132, emptyMap<number, Route>())
+  state.exposed = x.wrote(132, size(state.doubted) !== 0)
+  state.routes = x.wrote(133, emptyMap<number, Route>())
 }
 
 /**
@@ -3159,17 +3160,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(133, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(134, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    134,
+    135,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(135, !state.stale)) {
-    state.doubted = x.wrote(136, without(state.doubted, names))
+  if (x.asked(136, !state.stale)) {
+    state.doubted = x.wrote(137, without(state.doubted, names))
   }
 }
 
@@ -3179,9 +3180,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(137, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(138, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    138,
+    139,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3195,14 +3196,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      139,
+      140,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(140, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(141, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(141, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(142, put(state.vacant, ticket, result))
     }
-    if (x.asked(142, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(143, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3212,7 +3213,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    143,
+    144,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3220,7 +3221,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(144, node === self)) {
+  if (x.asked(145, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3228,7 +3229,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(145, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(146, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3254,10 +3255,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(146, !state.quorate)) {
+  if (x.asked(147, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(147, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(148, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3300,7 +3301,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      148,
+      149,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:134:58').name),
     )) {
@@ -3320,7 +3321,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:136:9',
         ),
       })
-    } else if (x.asked(149, has(keysOf(state.reports), n))) {
+    } else if (x.asked(150, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3335,7 +3336,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(150, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(151, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3362,13 +3363,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(151, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(152, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    152,
+    153,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(153, true)
+  state.held = x.wrote(154, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3393,11 +3394,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(154, size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(155, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    155,
+    156,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3418,10 +3419,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(156, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(157, true)
+  if (!x.asked(157, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(158, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(158, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
+  if (x.asked(159, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3429,7 +3430,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(159, has(state.remotes, host))) {
+  if (x.asked(160, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:65:54'),
@@ -3446,13 +3447,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(160, node === self)) {
+    if (x.asked(161, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(161, node === self)) return // another node shuts down
+    if (!x.asked(162, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3463,8 +3464,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(162, state.exposed)) {
-    if (!x.asked(163, h === place(x))) return // another node leaves
+  if (x.asked(163, state.exposed)) {
+    if (!x.asked(164, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3475,8 +3476,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(164, h === place(x))) return // another node leaves
-  state.released = x.wrote(165, true)
+  if (!x.asked(165, h === place(x))) return // another node leaves
+  state.released = x.wrote(166, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3490,8 +3491,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
-  state.time = x.wrote(166, adopted.time)
-  state.locks = x.wrote(167, adopted.locks)
+  state.time = x.wrote(167, adopted.time)
+  state.locks = x.wrote(168, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3500,15 +3501,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(168, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(169, calendarOf(cib) !== null)
+  if (!x.asked(169, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(170, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(170, self === senior(x))) {
+  if (x.asked(171, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3520,11 +3521,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(171, now)
-  state.awaitingTime = x.wrote(172, false)
-  state.locks = x.wrote(173, datedAt(state.locks, now.utc))
+  state.time = x.wrote(172, now)
+  state.awaitingTime = x.wrote(173, false)
+  state.locks = x.wrote(174, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(174, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(175, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3533,7 +3534,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    175,
+    176,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3547,30 +3548,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(176, plan.locks)
-  if (x.asked(177, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(177, plan.locks)
+  if (x.asked(178, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(178, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(179, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(179, null)
+  state.nextExpiry = x.wrote(180, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(180, keepsTime(x, node))) {
+  if (x.asked(181, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  if (!x.asked(181, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  if (!x.asked(182, failed(job, ending) && ending.at < now)) return // the result has kept its date
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    182,
+    183,
     put(
       state.postdated,
       node,
@@ -3595,10 +3596,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(183, corrected < date)) {
+      if (x.asked(184, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          184,
+          185,
           put(
             state.postdated,
             node,
@@ -3617,23 +3618,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(185, has(state.locks, name2))) {
-    state.locks = x.wrote(186, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(186, has(state.locks, name2))) {
+    state.locks = x.wrote(187, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(187, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(188, dropKeys(state.locks, names))
+  if (!x.asked(188, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(189, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(189, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(190, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3652,11 +3653,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(190, true)
+      state.partial = x.wrote(191, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        191,
+        192,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3677,10 +3678,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(192, false)
+  state.partial = x.wrote(193, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(193, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(194, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3691,7 +3692,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    194,
+    195,
     pauseOn(
       itemAt(
         state.replica.cluster.cib.nodes,
@@ -3703,7 +3704,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
       0,
   )) return
   state.pausedPromotions = x.wrote(
-    195,
+    196,
     put(
       state.pausedPromotions,
       name2,
@@ -3715,7 +3716,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(196, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(197, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3743,7 +3744,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(197, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(198, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3757,7 +3758,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(198, rememberOperation(state.memory, state.replica.cluster, job, target))
+  state.memory = x.wrote(199, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3765,7 +3766,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(199, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(200, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3799,7 +3800,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(200, append(state.refusals, action))
+  state.refusals = x.wrote(201, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3812,23 +3813,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    201,
+    202,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(202, List.of<RefusedAction>())
+  state.refusals = x.wrote(203, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(203, now)
+  state.memory = x.wrote(204, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    204,
+    205,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3842,20 +3843,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(205, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(206, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(206, nodes)
+  state.neverQuorate = x.wrote(207, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(207, true)
-  state.neverQuorate = x.wrote(208, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(208, true)
+  state.neverQuorate = x.wrote(209, emptySet<NodeId>())
 }
 
 /**
@@ -3865,7 +3866,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(209, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(210, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
@@ -3877,15 +3878,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(210, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(211, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    211,
+    212,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(212, target !== node)) {
-    state.roles = x.wrote(213, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(213, target !== node)) {
+    state.roles = x.wrote(214, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3895,14 +3896,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    214,
+    215,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    215,
+    216,
     setRecord(
       state.roles,
       node,
@@ -3921,10 +3922,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(216, history.class !== 'stonith')) {
+      if (x.asked(217, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          217,
+          218,
           setRecord(
             state.roles,
             n,
@@ -3945,19 +3946,19 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(218, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(219, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(219, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(220, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(220, true)
+  state.mayHaveForgotten = x.wrote(221, true)
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -3985,13 +3986,13 @@ function mergeRoles(x: ControllerWork): void {
       ),
     ),
   )
-  state.roles = x.wrote(221, keepPairs(merged, (n3, records) => size(records) !== 0))
+  state.roles = x.wrote(222, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    222,
+    223,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(223, false)
+    state.mayHaveForgotten = x.wrote(224, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -3999,14 +4000,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  if (!x.asked(224, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
+  if (!x.asked(225, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(225, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(226, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(226, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(227, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4026,8 +4027,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(227, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  state.deletions = x.wrote(228, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(228, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(229, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4038,15 +4039,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(229, !state.deletions.items.some(one => has(one.operations, job.name)))) return
-  state.deletions = x.wrote(230, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(230, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(231, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(231, size(known) !== 0)) {
-    state.deletions = x.wrote(232, union(state.deletions, known))
+  if (x.asked(232, size(known) !== 0)) {
+    state.deletions = x.wrote(233, union(state.deletions, known))
   }
 }
 
@@ -4056,17 +4057,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(233, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(234, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(234, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(235, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    235,
+    236,
     !keepKeys(state.replica.cluster.hosts, state.members).values.some(
       h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
     ),
@@ -4075,7 +4076,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(236, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(237, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4085,12 +4086,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(237, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
+  if (!x.asked(238, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(238, isFallback)) {
+  if (x.asked(239, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4099,7 +4100,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    239,
+    240,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4112,10 +4113,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(240, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(241, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(241, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(242, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      242,
+      243,
       put(
         state.expectedDigests,
         from2,
@@ -4123,7 +4124,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(243, from2)
+    state.dissenter = x.wrote(244, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -4133,11 +4134,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { self, state } = x
-  if (x.asked(244, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(245, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(245, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(246, true)
+  if (x.asked(246, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(247, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4149,11 +4150,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(247, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(248, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(248, false)
-    if (x.asked(249, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(249, false)
+    if (x.asked(250, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4163,30 +4164,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(250, true)
+  state.planFailed = x.wrote(251, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(251, isFallback)
+  state.followsFallback = x.wrote(252, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(252, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(253, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    253,
+    254,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(254, state.phase === 'Acting')) {
+  if (x.asked(255, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4199,7 +4200,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(255, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(256, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4215,14 +4216,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(256, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(257, 'UrgentPlan')
-  state.abandonedFor = x.wrote(258, reason)
-  if (x.asked(259, !has(state.armed, urgency))) {
+  if (!x.asked(257, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(258, 'UrgentPlan')
+  state.abandonedFor = x.wrote(259, reason)
+  if (x.asked(260, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
-  if (x.asked(260, !has(state.armed, ticketWait))) {
+  if (x.asked(261, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4230,7 +4231,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(261, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(262, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4241,10 +4242,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(262, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(263, 'HungPlan')
+  if (x.asked(263, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(264, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(264, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(265, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4259,10 +4260,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    265,
+    266,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(266, 'LostTicket')
+  state.abandonedFor = x.wrote(267, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4270,7 +4271,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    267,
+    268,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4283,10 +4284,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(268, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(269, null)
+  if (x.asked(269, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(270, null)
   }
-  if (x.asked(270, state.planFailed)) {
+  if (x.asked(271, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4300,29 +4301,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(271, true)
-  state.onlyNotified = x.wrote(272, false)
-  state.restarting = x.wrote(273, emptySet<number>())
+  state.stale = x.wrote(272, true)
+  state.onlyNotified = x.wrote(273, false)
+  state.restarting = x.wrote(274, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(274, completing)
+  state.restarting = x.wrote(275, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(275, union(state.lasting, ids))
+  state.lasting = x.wrote(276, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(276, now)
-  state.index = x.wrote(277, indexOf(state.steps))
+  state.steps = x.wrote(277, now)
+  state.index = x.wrote(278, indexOf(state.steps))
 }
 
 /**
@@ -4334,7 +4335,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    278,
+    279,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4343,10 +4344,10 @@ function afterEvent(x: ControllerWork): void {
   resumePlans(x)
   fenceRivals(x)
   reviewStanding(x)
-  if (x.asked(279, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(280, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(280, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(281, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4368,34 +4369,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(281, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(282, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(282, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(283, state.stale)) {
+  if (!x.asked(283, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(284, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(284, !state.held)) return // satellites have yet to report
-  if (!x.asked(285, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(286, state.stale && !underWay(x))) {
+  if (!x.asked(285, !state.held)) return // satellites have yet to report
+  if (!x.asked(286, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(287, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(287, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(288, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(288, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(289, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:119:5')
     computeTransition(x)
   }
-  if (x.asked(289, state.stale)) {
-    state.due = x.wrote(290, emptySet<number>())
-    state.backlog = x.wrote(291, emptyMap<number, List<number>>())
+  if (x.asked(290, state.stale)) {
+    state.due = x.wrote(291, emptySet<number>())
+    state.backlog = x.wrote(292, emptyMap<number, List<number>>())
   }
-  if (!x.asked(292, !state.stale)) return // actions are in flight
+  if (!x.asked(293, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(293, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(294, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:127:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4403,9 +4404,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(294, size(actions) > 1)) {
+  if (x.asked(295, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(295, size(absent) >= size(state.members))) {
+    if (x.asked(296, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4436,9 +4437,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(296, emptySet<number>())
+  state.due = x.wrote(297, emptySet<number>())
   if (x.asked(
-    297,
+    298,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4456,8 +4457,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(298, isFull(x, h))) {
-        state.backlog = x.wrote(299, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(299, isFull(x, h))) {
+        state.backlog = x.wrote(300, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4473,10 +4474,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:172:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:54'))
-  for (let turn = 0; x.asked(300, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(301, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:173:5')
     if (x.asked(
-      301,
+      302,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:10')) &&
         !valueAt(
           state.steps,
@@ -4489,7 +4490,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    302,
+    303,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4501,21 +4502,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      303,
+      304,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(304, false)
+      state.onlyNotified = x.wrote(305, false)
     }
-    state.due = x.wrote(305, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(306, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      306,
+      307,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:188:39')),
     )
-    state.steps = x.wrote(307, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(308, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4524,7 +4525,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(308, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(309, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:202:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4559,12 +4560,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(309, planned === null)) {
+  if (x.asked(310, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(310, planned !== null)) return // a member cannot plan
+  if (!x.asked(311, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(311, planned.begins)) {
+    if (x.asked(312, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4584,14 +4585,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(312, emptySet<number>())
-  state.stale = x.wrote(313, false)
-  state.restarting = x.wrote(314, emptySet<number>())
+  state.lasting = x.wrote(313, emptySet<number>())
+  state.stale = x.wrote(314, false)
+  state.restarting = x.wrote(315, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(315, planned)
-  state.index = x.wrote(316, indexOf(state.steps))
-  state.due = x.wrote(317, keysOf(state.steps))
-  state.backlog = x.wrote(318, emptyMap<number, List<number>>())
+  state.steps = x.wrote(316, planned)
+  state.index = x.wrote(317, indexOf(state.steps))
+  state.due = x.wrote(318, keysOf(state.steps))
+  state.backlog = x.wrote(319, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4600,14 +4601,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(319, unabortable(state.steps, work))
+  state.lasting = x.wrote(320, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(320, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(321, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(321, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(322, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4626,24 +4627,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(322, admitted)) return // the gate has refused it
+  if (!x.asked(323, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:294:45').action
-  if (x.asked(323, job.task === taskStart)) {
+  if (x.asked(324, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(324, has(state.remotes, h))) {
+  if (x.asked(325, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(325, route !== null)) {
+  if (x.asked(326, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(326, h === place(x))) {
+  if (x.asked(327, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4664,19 +4665,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:311:59'))
         : false,
   )
-  if (x.asked(327, hostOf(step) === null || unreachable)) {
+  if (x.asked(328, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(328, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(329, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      329,
+      330,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:318:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(330, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(331, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4696,9 +4697,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(331, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(332, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(332, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(333, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4719,12 +4720,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(333, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(334, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(334, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(335, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -5234,423 +5235,424 @@ const sites: readonly Site[] = [
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
   /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 14 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 95, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 95, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 19 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 8, text: 'known.neverQuorate' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 8, text: 'not known.canPlan' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 8, text: 'members subset keys(reports)' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'node != from' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 8, text: 'from == self' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 10, text: 'n == self' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 12, text: 'n == self' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 5, text: 'become Acting', field: 'phase' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'tracksSurvivors()' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 195, column: 10, text: 'n in members' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 8, text: 'down != {}' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 213, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 8, text: 'awaitingNodes' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 236, column: 8, text: 'quorum()' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 250, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 5, text: 'fresh := false', field: 'fresh' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 47, column: 5, text: 'companions := members', field: 'companions' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 57, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 58, column: 8, text: 'not reportAwaitsSave' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 8, text: 'not quorumAwaitsSave' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 88, column: 46, text: 'companions := companions & along', field: 'companions' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 90, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 91, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 98, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 99, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 101, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'standing != Recognised', reason: 'it cannot change' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 61, column: 8, text: 'Some(host) == place()' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 61, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 68, column: 8, text: 'self in nodes' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 68, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
-  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 157, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 175, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 179, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 183, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 189 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
-  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
-  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 288 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 293 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 5, text: 'due := {}', field: 'due' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 154, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 298 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 165, column: 21, text: 'isFull(h)' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 173, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 308 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 202, column: 11, text: 'unblockedLasting() != {}' },
-  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'planned == None' },
-  /* 310 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 244, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'plan.begins' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 276, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'job.task == taskStart' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'h in remotes' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'route != None' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'Some(h) == place()' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 334 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'members := all', field: 'members' },
-  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 342 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 343 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 8, text: 'self in keys(reports)' },
-  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 243, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 347 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 349 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 354 */ { kind: 'where', file, line: 104, column: 49, text: 'theirs == ring and from in members' },
-  /* 355 */ { kind: 'where', file, line: 105, column: 35, text: 'theirs == ring' },
-  /* 356 */ { kind: 'where', file, line: 106, column: 28, text: 'from in keys(reports)' },
-  /* 357 */ { kind: 'where', file, line: 107, column: 42, text: 'from in keys(reports)' },
-  /* 358 */ { kind: 'where', file, line: 108, column: 35, text: 'done and from in keys(reports)' },
-  /* 359 */ { kind: 'where', file, line: 109, column: 42, text: 'theirs == ring' },
-  /* 360 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 361 */ { kind: 'if', file, line: 110, column: 63, text: 'fencer == self' },
-  /* 362 */ { kind: 'where', file, line: 113, column: 30, text: 'from in keys(reports)' },
-  /* 363 */ { kind: 'where', file, line: 123, column: 35, text: 'done' },
-  /* 364 */ { kind: 'where', file, line: 124, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 365 */ { kind: 'where', file, line: 125, column: 34, text: 'done' },
-  /* 366 */ { kind: 'where', file, line: 126, column: 28, text: 'not unfencingFailed' },
-  /* 367 */ { kind: 'where', file, line: 128, column: 28, text: 'from in keys(reports)' },
-  /* 368 */ { kind: 'where', file, line: 132, column: 42, text: 'theirs == ring' },
-  /* 369 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 370 */ { kind: 'if', file, line: 133, column: 63, text: 'fencer == self' },
-  /* 371 */ { kind: 'where', file, line: 136, column: 30, text: 'from in keys(reports)' },
-  /* 372 */ { kind: 'where', file, line: 138, column: 42, text: 'theirs == ring' },
-  /* 373 */ { kind: 'where', file, line: 139, column: 35, text: 'theirs == ring' },
-  /* 374 */ { kind: 'where', file, line: 141, column: 40, text: 'theirs == ring' },
-  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 378 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 8, text: 'done and action != "on"' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 383 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 384 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 386 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 387 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 32, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 388 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 33, text: 'node not in online()' },
-  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 45, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 63, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'phase == Acting' },
-  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 413 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 427 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 92, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 8, text: 'known.neverQuorate' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 8, text: 'not known.canPlan' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'members subset keys(reports)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 8, text: 'node != from' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 169, column: 10, text: 'n == self' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 12, text: 'n == self' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 5, text: 'become Acting', field: 'phase' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 8, text: 'tracksSurvivors()' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 10, text: 'n in members' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 8, text: 'down != {}' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 237, column: 8, text: 'quorum()' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 252, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 47, column: 5, text: 'companions := members', field: 'companions' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 57, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 58, column: 8, text: 'not reportAwaitsSave' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 8, text: 'not quorumAwaitsSave' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 88, column: 46, text: 'companions := companions & along', field: 'companions' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 90, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 91, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 98, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 99, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 101, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'standing != Recognised', reason: 'it cannot change' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 61, column: 8, text: 'Some(host) == place()' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 61, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 68, column: 8, text: 'self in nodes' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 68, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 85 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
+  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 157, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 175, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 179, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 183, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 138 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 257 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 268 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 5, text: 'due := {}', field: 'due' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 154, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 165, column: 21, text: 'isFull(h)' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 173, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 309 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 202, column: 11, text: 'unblockedLasting() != {}' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'planned == None' },
+  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 244, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'plan.begins' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 276, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'job.task == taskStart' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'h in remotes' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'route != None' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'Some(h) == place()' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 335 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'members := all', field: 'members' },
+  /* 340 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 341 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 342 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 344 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'self in keys(reports)' },
+  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 244, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 349 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 355 */ { kind: 'where', file, line: 104, column: 49, text: 'theirs == ring and from in members' },
+  /* 356 */ { kind: 'where', file, line: 105, column: 35, text: 'theirs == ring' },
+  /* 357 */ { kind: 'where', file, line: 106, column: 28, text: 'from in keys(reports)' },
+  /* 358 */ { kind: 'where', file, line: 107, column: 42, text: 'from in keys(reports)' },
+  /* 359 */ { kind: 'where', file, line: 108, column: 35, text: 'done and from in keys(reports)' },
+  /* 360 */ { kind: 'where', file, line: 109, column: 42, text: 'theirs == ring' },
+  /* 361 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 362 */ { kind: 'if', file, line: 110, column: 63, text: 'fencer == self' },
+  /* 363 */ { kind: 'where', file, line: 113, column: 30, text: 'from in keys(reports)' },
+  /* 364 */ { kind: 'where', file, line: 123, column: 35, text: 'done' },
+  /* 365 */ { kind: 'where', file, line: 124, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 366 */ { kind: 'where', file, line: 125, column: 34, text: 'done' },
+  /* 367 */ { kind: 'where', file, line: 126, column: 28, text: 'not unfencingFailed' },
+  /* 368 */ { kind: 'where', file, line: 128, column: 28, text: 'from in keys(reports)' },
+  /* 369 */ { kind: 'where', file, line: 132, column: 42, text: 'theirs == ring' },
+  /* 370 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 371 */ { kind: 'if', file, line: 133, column: 63, text: 'fencer == self' },
+  /* 372 */ { kind: 'where', file, line: 136, column: 30, text: 'from in keys(reports)' },
+  /* 373 */ { kind: 'where', file, line: 138, column: 42, text: 'theirs == ring' },
+  /* 374 */ { kind: 'where', file, line: 139, column: 35, text: 'theirs == ring' },
+  /* 375 */ { kind: 'where', file, line: 141, column: 40, text: 'theirs == ring' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 8, text: 'done and action != "on"' },
+  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 384 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 387 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 388 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 32, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 33, text: 'node not in online()' },
+  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 45, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 63, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'phase == Acting' },
+  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {

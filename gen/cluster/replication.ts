@@ -480,13 +480,13 @@ export function digestOf(source: string): string {
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '110:13')
+    const h = valueAt(cluster.hosts, n, '111:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '111:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '112:5'), {
             permanent: concat(
               List.of<NameValueSet>(
                 NameValueSet$({
@@ -494,10 +494,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '112:84').permanent,
+              itemAt(cluster.cib.nodes, h, '113:84').permanent,
             ),
           }),
-          '111:5',
+          '112:5',
         ),
       }),
     })
@@ -621,11 +621,11 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'recordedNames != {}' },
-  /* 1 */ { kind: 'assign', file, line: 78, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
-  /* 2 */ { kind: 'assign', file, line: 79, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
-  /* 3 */ { kind: 'assign', file, line: 80, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 4 */ { kind: 'assign', file, line: 81, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'if', file, line: 77, column: 8, text: 'recordedNames != {}' },
+  /* 1 */ { kind: 'assign', file, line: 79, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
+  /* 2 */ { kind: 'assign', file, line: 80, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
+  /* 3 */ { kind: 'assign', file, line: 81, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 4 */ { kind: 'assign', file, line: 82, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -933,8 +933,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { state } = x
-  if (!x.asked(148, !same(tally, state.ringVotes))) return x.refuse(148) // no request depends on it
-  state.ringVotes = x.wrote(149, tally)
+  if (!x.asked(151, !same(tally, state.ringVotes))) return x.refuse(151) // no request depends on it
+  state.ringVotes = x.wrote(152, tally)
   recountDisks(x)
 }
 
@@ -942,12 +942,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(150, now !== state.diskCondition)) return x.refuse(150) // the value is unchanged
-  state.diskCondition = x.wrote(151, now)
-  if (x.asked(152, size(state.replicas) !== 0)) {
+  if (!x.asked(153, now !== state.diskCondition)) return x.refuse(153) // the value is unchanged
+  state.diskCondition = x.wrote(154, now)
+  if (x.asked(155, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(153, !full && state.phase === 'Accepting')) {
+  if (x.asked(156, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -958,26 +958,26 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
  */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(154, same(request.ring, state.synced))) return x.refuse(154) // the input is from an earlier ring
+  if (!x.asked(157, same(request.ring, state.synced))) return x.refuse(157) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(155, stored)
+  state.home = x.wrote(158, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(156, kept)
+  state.keptNames = x.wrote(159, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  state.hasQuorum = x.wrote(157, quorate)
+  state.hasQuorum = x.wrote(160, quorate)
   recordUse(x)
 }
 
@@ -985,7 +985,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    158,
+    161,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -994,7 +994,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(159, now)
+  state.description = x.wrote(162, now)
   keepNames(
     x,
     keepPairs(
@@ -1002,11 +1002,9 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
       (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:81:79').name === name2,
     ),
   )
-  if (x.asked(160, state.established)) {
-    recordHome(x)
-  }
+  confirmHome(x)
   if (x.asked(
-    161,
+    163,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
   )) {
@@ -1017,27 +1015,27 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (x.asked(162, state.phase === 'Accepting')) {
+  if (x.asked(164, state.phase === 'Accepting')) {
     noteAwake(x, roster.awake)
   }
-  if (!x.asked(163, state.description !== null)) return x.refuse(163) // names are taken as given
-  state.presumed = x.wrote(164, keepKeys(state.presumed, roster.awake))
+  if (!x.asked(165, state.description !== null)) return x.refuse(165) // names are taken as given
+  state.presumed = x.wrote(166, keepKeys(state.presumed, roster.awake))
   state.witnessed = x.wrote(
-    165,
+    167,
     keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
   )
-  // the cluster is starting, or its home is recorded
-  if (!x.asked(166, roster.quorate && roster.started && !state.established)) return x.refuse(166)
-  state.established = x.wrote(167, true)
-  state.witnessed = x.wrote(168, merge(state.witnessed, state.presumed))
-  recordHome(x)
+  if (x.asked(168, roster.quorate && roster.started)) {
+    state.established = x.wrote(169, true)
+    state.witnessed = x.wrote(170, merge(state.witnessed, state.presumed))
+  }
+  confirmHome(x)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(169, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(169)
+  if (!x.asked(171, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(171)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1058,8 +1056,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { state } = x
-  if (x.asked(170, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(171, alter(commit, { restored: true }))
+  if (x.asked(172, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(173, alter(commit, { restored: true }))
   }
 }
 
@@ -1067,12 +1065,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(172, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(172)
+  if (!x.asked(174, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(174)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(173, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(174, drop(state.unsavedRevocations, 1))
+      if (x.asked(175, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(176, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1084,9 +1082,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(175, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(176, drop(state.unsavedRevisions, 1))
-        if (x.asked(177, stored)) {
+      if (x.asked(177, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(178, drop(state.unsavedRevisions, 1))
+        if (x.asked(179, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1103,7 +1101,7 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
 /** spec/cluster/replication/claims.mu */
 function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: HeirsFound): void {
   const { state } = x
-  if (x.asked(178, !state.lacksState && !older(revision(x), least2))) {
+  if (x.asked(180, !state.lacksState && !older(revision(x), least2))) {
     setHeirs(x, found)
   }
 }
@@ -1114,41 +1112,41 @@ function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: Hei
  */
 function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): void {
   const { state } = x
-  if (!x.asked(179, state.ringVotes !== null)) return x.refuse(179) // the ring waits for no absent node
+  if (!x.asked(181, state.ringVotes !== null)) return x.refuse(181) // the ring waits for no absent node
   const tally = state.ringVotes
   if (tally !== null) {
     // the ring waits for no absent node
     if (!x.asked(
-      180,
+      182,
       state.hasChosen && (!state.ringVerdict.hasNewest || state.ringVerdict.isContested),
-    )) return x.refuse(180)
+    )) return x.refuse(182)
     // the operator still expects other nodes
     if (!x.asked(
-      181,
+      183,
       expected === tally.total ||
         expected > tally.total &&
           expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:117:79'), tally.expected),
-    )) return x.refuse(181)
+    )) return x.refuse(183)
     x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
   } else {}
 }
 
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(182, stored !== null)) return x.refuse(182) // no CIB is stored, so the initial one applies
+  if (!x.asked(184, stored !== null)) return x.refuse(184) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(183, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(184, stored.discarded)
+    state.loaded = x.wrote(185, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(186, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(185, size(state.loaded) === 0)) return x.refuse(185) // a stored CIB was loaded
-  state.lacksState = x.wrote(186, true)
+  if (!x.asked(187, size(state.loaded) === 0)) return x.refuse(187) // a stored CIB was loaded
+  state.lacksState = x.wrote(188, true)
   state.loaded = x.wrote(
-    187,
+    189,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1163,27 +1161,28 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(188, 'Syncing')
+  x.become(190, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(189, 'Syncing')
-  state.synced = x.wrote(190, ring)
-  state.replicas = x.wrote(191, members)
-  state.offers = x.wrote(192, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(193, emptyMap<NodeId, string>())
-  state.claims = x.wrote(194, emptyMap<NodeId, Claim>())
-  state.conflicts = x.wrote(195, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(196, emptyMap<NodeId, DiskCondition>())
+  x.become(191, 'Syncing')
+  state.synced = x.wrote(192, ring)
+  state.replicas = x.wrote(193, members)
+  state.offers = x.wrote(194, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(195, emptyMap<NodeId, string>())
+  state.claims = x.wrote(196, emptyMap<NodeId, Claim>())
+  state.ringVerdict = x.wrote(197, unchallenged)
+  state.conflicts = x.wrote(198, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(199, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(197, isPerishable(p.order))) {
+    if (x.asked(200, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        198,
+        201,
         put(
           state.pending,
           id,
@@ -1202,11 +1201,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(199, same(ring, state.synced))) return x.refuse(199) // the input is from an earlier ring
-  if (x.asked(200, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(202, same(ring, state.synced))) return x.refuse(202) // the input is from an earlier ring
+  if (x.asked(203, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(201, config.comparesDigests)) {
+  if (x.asked(204, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1232,55 +1231,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(202, same(ring, state.synced))) {
-        state.digests = x.wrote(203, put(state.digests, from2, digest))
+      if (x.asked(205, same(ring, state.synced))) {
+        state.digests = x.wrote(206, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(204, same(ring2, state.synced))) {
+      if (x.asked(207, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          205,
+          208,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(206, subset(state.replicas, keysOf(state.offers)))) return x.refuse(206)
-        state.protocol = x.wrote(207, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '254:21'))
+        if (!x.asked(209, subset(state.replicas, keysOf(state.offers)))) return x.refuse(209)
+        state.protocol = x.wrote(210, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(208, state.protocol >= oldestProtocol)) return x.refuse(208)
+        if (!x.asked(211, state.protocol >= oldestProtocol)) return x.refuse(211)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(209, admitted && allHaveIt(x))) {
+        if (x.asked(212, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), self)
-        } else if (x.asked(210, admitted && self === newest(x))) {
+        } else if (x.asked(213, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(211, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(214, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(212, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(215, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(213, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(216, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, from2)
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(214, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(215, false)
+      if (x.asked(217, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(218, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, null)
         break matched
@@ -1288,75 +1287,75 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'Claimed') {
       const { ring: ring6, claim } = msg
-      if (x.asked(216, same(ring6, state.synced))) {
-        state.claims = x.wrote(217, put(state.claims, from2, claim))
+      if (x.asked(219, same(ring6, state.synced))) {
+        state.claims = x.wrote(220, put(state.claims, from2, claim))
         break matched
       }
     }
     if (msg.kind === 'WaitOverridden') {
       const { ring: ring7 } = msg
-      if (x.asked(218, same(ring7, state.synced))) {
+      if (x.asked(221, same(ring7, state.synced))) {
         overrideWait(x, from2)
         break matched
       }
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring8, commit: theirs3 } = msg
-      if (x.asked(219, same(ring8, state.synced))) {
-        state.commitOffers = x.wrote(220, put(state.commitOffers, from2, theirs3))
+      if (x.asked(222, same(ring8, state.synced))) {
+        state.commitOffers = x.wrote(223, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
       const { ring: ring9 } = msg
-      if (x.asked(221, same(ring9, state.synced))) {
-        state.inUse = x.wrote(222, union(state.inUse, setOf<NodeId>([from2])))
+      if (x.asked(224, same(ring9, state.synced))) {
+        state.inUse = x.wrote(225, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring10, revision: theirs4 } = msg
-      if (x.asked(223, same(ring10, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(226, same(ring10, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(224, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(227, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order } = msg
-      if (x.asked(225, state.phase === 'Accepting')) {
+      if (x.asked(228, state.phase === 'Accepting')) {
         apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(226, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(229, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
       const { ring: ring11, asker: asker2, id: id3 } = msg
-      if (x.asked(227, isOwnRequest(x, ring11, asker2, id3))) {
+      if (x.asked(230, isOwnRequest(x, ring11, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring12, asker: asker3, id: id4 } = msg
-      if (x.asked(228, isOwnRequest(x, ring12, asker3, id4))) {
+      if (x.asked(231, isOwnRequest(x, ring12, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
       const { ring: ring13, condition } = msg
-      if (x.asked(229, same(ring13, state.synced))) {
+      if (x.asked(232, same(ring13, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1371,36 +1370,36 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(230, state.phase === 'Syncing')) {
+  if (x.asked(233, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
   const hadAuthority = mayAct(x)
-  x.become(231, 'Accepting')
-  state.writable = x.wrote(232, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
-  if (x.asked(233, state.writable)) {
-    state.served = x.wrote(234, true)
+  x.become(234, 'Accepting')
+  state.writable = x.wrote(235, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  if (x.asked(236, state.writable)) {
+    state.served = x.wrote(237, true)
   }
   noteAuthority(x, hadAuthority)
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(235, !has(keysOf(state.pending), id))) return x.refuse(235) // the request is already pending
-  if (x.asked(236, same(order, RequestShutdown$({ kind: 'Retire' })))) {
-    state.isLeaving = x.wrote(237, true)
-    state.isWitness = x.wrote(238, false)
-    if (x.asked(239, state.wantsCib)) {
+  if (!x.asked(238, !has(keysOf(state.pending), id))) return x.refuse(238) // the request is already pending
+  if (x.asked(239, same(order, RequestShutdown$({ kind: 'Retire' })))) {
+    state.isLeaving = x.wrote(240, true)
+    state.isWitness = x.wrote(241, false)
+    if (x.asked(242, state.wantsCib)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   }
-  if (x.asked(240, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(243, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    241,
+    244,
     put(
       state.pending,
       id,
@@ -1417,16 +1416,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(242, state.phase === 'Accepting')) {
+  if (x.asked(245, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(243, isPerishable(order))) {
+  } else if (x.asked(246, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(244, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(247, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1561,14 +1560,34 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
   }
 }
 
+/**
+ * A folder that is at home thus shows that no machine which its nodelist has displaced may still run resources.
+ * (spec/cluster/replication/introductions.mu)
+ */
+function confirmHome(x: ReplicatorWork): void {
+  const { state } = x
+  if (!x.asked(7, state.description !== null)) return // the cluster is starting, or its home is recorded
+  const own = state.description
+  if (own !== null) {
+    // the cluster is starting, or its home is recorded
+    if (!x.asked(8, state.established && !same(state.home, own.home))) return
+    // such a machine has yet to be fenced
+    if (!x.asked(
+      9,
+      !meets(keysOf(state.witnessed), keysOf(displaced(mappingOf(configuration(x).cluster), ownFile(x, own).names))),
+    )) return
+    recordHome(x)
+  } else {}
+}
+
 /** spec/cluster/replication/introductions.mu */
 function recordHome(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(7, state.description !== null)) return // the value is unchanged
+  if (!x.asked(10, state.description !== null)) return // the value is unchanged
   const own = state.description
   if (own !== null) {
-    if (!x.asked(8, !same(state.home, own.home))) return // the value is unchanged
-    state.home = x.wrote(9, own.home)
+    if (!x.asked(11, !same(state.home, own.home))) return // the value is unchanged
+    state.home = x.wrote(12, own.home)
     x.emit(SaveHome$({ kind: 'SaveHome', home: own.home }))
   } else {}
 }
@@ -1576,8 +1595,8 @@ function recordHome(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
   const { state } = x
-  if (!x.asked(10, !same(now, state.keptNames))) return // the value is unchanged
-  state.keptNames = x.wrote(11, now)
+  if (!x.asked(13, !same(now, state.keptNames))) return // the value is unchanged
+  state.keptNames = x.wrote(14, now)
   x.emit(SaveKeptNames$({ kind: 'SaveKeptNames', kept: now }))
 }
 
@@ -1587,7 +1606,7 @@ function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
  */
 function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(12, state.description !== null)) return // names are taken as given
+  if (!x.asked(15, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const differing = renamable(mappingOf(cluster), own.file.names)
@@ -1597,8 +1616,8 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
         ? differing
         : keepPairs(
             keepKeys(differing, keysOf(state.names)),
-            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:111:67').unnamed &&
-              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:111:88').name === name2,
+            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:120:67').unnamed &&
+              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:120:88').name === name2,
           ),
     )
   } else {}
@@ -1607,19 +1626,19 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
 /** spec/cluster/replication/introductions.mu */
 function forgetIntroductions(x: ReplicatorWork): void {
   const { state } = x
-  state.namings = x.wrote(13, emptyMap<NodeId, Naming>())
-  state.folders = x.wrote(14, emptyMap<NodeId, Provenance>())
-  state.revisions = x.wrote(15, emptyMap<NodeId, Revision>())
-  state.names = x.wrote(16, emptyMap<NodeId, NodeName>())
-  state.presumed = x.wrote(17, emptyMap<NodeId, NodeName>())
-  state.outsiders = x.wrote(18, emptySet<NodeId>())
-  state.wantsCib = x.wrote(19, false)
+  state.namings = x.wrote(16, emptyMap<NodeId, Naming>())
+  state.folders = x.wrote(17, emptyMap<NodeId, Provenance>())
+  state.revisions = x.wrote(18, emptyMap<NodeId, Revision>())
+  state.names = x.wrote(19, emptyMap<NodeId, NodeName>())
+  state.presumed = x.wrote(20, emptyMap<NodeId, NodeName>())
+  state.outsiders = x.wrote(21, emptySet<NodeId>())
+  state.wantsCib = x.wrote(22, false)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(20, state.description !== null)) return // names are taken as given
+  if (!x.asked(23, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const naming = Naming$({ file: ownFile(x, own), witnessed: state.witnessed, established: state.established })
@@ -1648,14 +1667,14 @@ function noteIntroduction(
   theirs: Revision,
 ): void {
   const { state } = x
-  state.namings = x.wrote(21, put(state.namings, member, naming))
-  if (x.asked(22, !has(state.folders, member))) {
-    state.folders = x.wrote(23, put(state.folders, member, folder))
-    state.revisions = x.wrote(24, put(state.revisions, member, theirs))
+  state.namings = x.wrote(24, put(state.namings, member, naming))
+  if (x.asked(25, !has(state.folders, member))) {
+    state.folders = x.wrote(26, put(state.folders, member, folder))
+    state.revisions = x.wrote(27, put(state.revisions, member, theirs))
   }
-  if (!x.asked(25, mayAct(x) && identifies(x))) return // the CIB cannot change now
+  if (!x.asked(28, mayAct(x) && identifies(x))) return // the CIB cannot change now
   agreeOnNames(x, configuration(x).cluster)
-  if (x.asked(26, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
+  if (x.asked(29, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
     reviseCorrected(x, configuration(x))
   }
 }
@@ -1666,10 +1685,10 @@ function noteIntroduction(
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
-  if (x.asked(27, !identifies(x))) {
-    state.witnessed = x.wrote(28, dropKeys(state.witnessed, state.replicas))
+  if (x.asked(30, !identifies(x))) {
+    state.witnessed = x.wrote(31, dropKeys(state.witnessed, state.replicas))
     state.wantsCib = x.wrote(
-      29,
+      32,
       state.folders.values.some(one => one.holding === 'LostCib' || hasMoved(one)) &&
         state.offers.values.every(offer => offer.revision.ring.seq === 0),
     )
@@ -1678,23 +1697,23 @@ function admitMembers(x: ReplicatorWork): boolean {
     for (const [node, why] of pairs(rejected)) {
       x.emit(TurnedAway$({ kind: 'TurnedAway', node, why }))
     }
-    if (x.asked(30, has(rejected, self))) {
+    if (x.asked(33, has(rejected, self))) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
-    if (x.asked(31, size(rejected) !== 0)) {
+    if (x.asked(34, size(rejected) !== 0)) {
       return false
     }
-    state.witnessed = x.wrote(32, withAllKept(x, allWitnessed(state.namings)))
+    state.witnessed = x.wrote(35, withAllKept(x, allWitnessed(state.namings)))
     const listed = max(
       new List<number>(
         state.namings.values.map(
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:177:20',
+      'spec/cluster/replication/introductions.mu:186:20',
     )
     state.outsiders = x.wrote(
-      33,
+      36,
       without(
         state.replicas,
         rightful(
@@ -1705,55 +1724,56 @@ function admitMembers(x: ReplicatorWork): boolean {
       ),
     )
     state.offers = x.wrote(
-      34,
+      37,
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:179:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:188:45'),
         }),
       ),
     )
-    state.wantsCib = x.wrote(35, same(state.outsiders, state.replicas))
+    state.wantsCib = x.wrote(38, same(state.outsiders, state.replicas))
   }
-  if (x.asked(36, state.wantsCib)) {
+  if (x.asked(39, state.wantsCib)) {
     x.emit(CibWanted$({ kind: 'CibWanted' }))
   }
   return !state.wantsCib
 }
 
 /**
- * No member of a starting cluster knows whether the machines of its CIB are off. Returns false if a newcomer has taken the id of one.
- * (spec/cluster/replication/introductions.mu)
+ * If the nodelist has changed while the cluster was down, no member knows whether the machines of its CIB are off. Returns false
+ * if a newcomer has taken the id of one. (spec/cluster/replication/introductions.mu)
  */
 function presumeActive(x: ReplicatorWork, cluster: Cluster): boolean {
   const { self, state } = x
   if (x.asked(
-    37,
+    40,
     !identifies(x) ||
       !knowsAuthority(state.protocol) ||
       same(state.outsiders, state.replicas) ||
       revision(x).ring.seq === 0 ||
-      state.namings.values.some(m => m.established),
+      state.namings.values.some(m => m.established) ||
+      dropKeys(state.folders, state.outsiders).values.some(one => hasCib(one) && one.fit === 'AtHome'),
   )) {
     return true
   }
   agreeOnNames(x, cluster)
   state.presumed = x.wrote(
-    38,
+    41,
     dropKeys(
       displaced(mappingOf(cluster), state.names),
       setOf<NodeId>(
-        pairs(dropKeys(state.folders, state.outsiders)).filter(([n, one]) => hasCib(one)).map(([n, one]) => n),
+        pairs(dropKeys(state.folders, state.outsiders)).filter(([n, one2]) => hasCib(one2)).map(([n, one2]) => n),
       ),
     ),
   )
   for (const [node, old] of pairs(keepKeys(state.presumed, state.replicas))) {
     x.emit(TurnedAway$({ kind: 'TurnedAway', node, why: IdInUse$({ kind: 'IdInUse', name: old.name }) }))
   }
-  if (x.asked(39, has(state.presumed, self))) {
+  if (x.asked(42, has(state.presumed, self))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  state.witnessed = x.wrote(40, dropKeys(state.witnessed, keysOf(state.presumed)))
+  state.witnessed = x.wrote(43, dropKeys(state.witnessed, keysOf(state.presumed)))
   return !meets(keysOf(state.presumed), state.replicas)
 }
 
@@ -1771,9 +1791,9 @@ function setAside(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(41, identifies(x))) return // the ring takes the CIB's names as given
+  if (!x.asked(44, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
-    42,
+    45,
     withAllKept(
       x,
       agreedNames(
@@ -1783,7 +1803,7 @@ function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
       ),
     ),
   )
-  state.joining = x.wrote(43, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  state.joining = x.wrote(46, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
 /** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu) */
@@ -1791,7 +1811,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
   noteKeptNames(x, now.cluster)
-  if (x.asked(44, !same(now, given2))) {
+  if (x.asked(47, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1823,7 +1843,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(45, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(48, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
@@ -1831,22 +1851,22 @@ function storeCorrection(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu */
 function storeCommitState(x: ReplicatorWork, now: CommitState): void {
   const { state } = x
-  if (!x.asked(46, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(47, now)
+  if (!x.asked(49, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(50, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(48, emptyMap<NodeId, CommitState>())
-  state.inUse = x.wrote(49, emptySet<NodeId>())
-  state.hasChosen = x.wrote(50, false)
-  state.reportedRevision = x.wrote(51, null)
-  state.storedRevisions = x.wrote(52, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(53, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(54, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(55, List.of<RequestKey>())
+  state.commitOffers = x.wrote(51, emptyMap<NodeId, CommitState>())
+  state.inUse = x.wrote(52, emptySet<NodeId>())
+  state.hasChosen = x.wrote(53, false)
+  state.reportedRevision = x.wrote(54, null)
+  state.storedRevisions = x.wrote(55, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(56, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(57, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(58, List.of<RequestKey>())
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -1854,7 +1874,7 @@ function offerCommitState(x: ReplicatorWork): void {
   const { state } = x
   const own = ownCommitState(x)
   if (x.asked(
-    56,
+    59,
     own.revision.epoch > 0 &&
       configuration(x).lineage.items.some(r => older(own.committed, r) && r.ring.seq < own.usedOn),
   )) {
@@ -1869,10 +1889,10 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.hasChosen = x.wrote(57, true)
+  state.hasChosen = x.wrote(60, true)
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(58, size(holders) === 0)) {
+  if (x.asked(61, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
     let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:112:20'), {
@@ -1880,7 +1900,7 @@ function adoptCommitState(x: ReplicatorWork): void {
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
-      if (x.asked(59, older(merged.committed, one4.committed))) {
+      if (x.asked(62, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1897,7 +1917,7 @@ function adoptCommitState(x: ReplicatorWork): void {
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
   if (x.asked(
-    60,
+    63,
     state.hasChosen && state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x) && knowsAuthority(state.protocol)),
   )) {
     const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
@@ -1909,17 +1929,17 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { state } = x
   // the revision is committed or reported
-  if (!x.asked(61, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
-  if (!x.asked(62, state.writable)) return // nothing is committed without quorum
+  if (!x.asked(64, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(65, state.writable)) return // nothing is committed without quorum
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(63, revision(x))
+  state.reportedRevision = x.wrote(66, revision(x))
   awaitRevision(x)
 }
 
 /** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(64, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(67, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1933,12 +1953,12 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
-  if (x.asked(65, order.kind === 'Revise' && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(66, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+  if (x.asked(68, order.kind === 'Revise' && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(69, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
     reportRevision(x)
-  } else if (x.asked(67, order.kind === 'Revise')) {
+  } else if (x.asked(70, order.kind === 'Revise')) {
     x.emit(CheckStored$({ kind: 'CheckStored', request }))
-  } else if (x.asked(68, revocationNeedsSave(x, order))) {
+  } else if (x.asked(71, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   }
 }
@@ -1946,7 +1966,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Clus
 /** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(69, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(72, put(state.storedRevisions, member, theirs))
   commitStored(x)
 }
 
@@ -1959,19 +1979,19 @@ function commitStored(x: ReplicatorWork): void {
       r => [r.epoch, r.ring.seq],
     ),
   )
-  if (!x.asked(70, last(candidates) !== null)) return // too few disks have a new revision
+  if (!x.asked(73, last(candidates) !== null)) return // too few disks have a new revision
   const stored = last(candidates)
   if (stored !== null) {
     // too few disks have a new revision
-    if (!x.asked(71, state.writable && !older(stored, ownCommitState(x).committed))) return
+    if (!x.asked(74, state.writable && !older(stored, ownCommitState(x).committed))) return
     storeCommitState(x, alter(ownCommitState(x), { committed: stored }))
     for (const one of state.uncommitted.items) {
-      if (x.asked(72, !older(stored, one.revision))) {
+      if (x.asked(75, !older(stored, one.revision))) {
         x.emit(CheckStored$({ kind: 'CheckStored', request: one.request }))
       }
     }
     state.uncommitted = x.wrote(
-      73,
+      76,
       new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(stored, one2.revision))),
     )
   } else {}
@@ -1980,14 +2000,14 @@ function commitStored(x: ReplicatorWork): void {
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(74, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(77, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(75, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(78, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -2000,8 +2020,8 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportStored(x, one.request, false)
   }
-  state.uncommitted = x.wrote(76, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(77, null)
+  state.uncommitted = x.wrote(79, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(80, null)
 }
 
 /**
@@ -2014,13 +2034,13 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   const { self, state } = x
   const foreign = isForeignTo(x, sender ?? self)
   const before2 = configuration(x)
-  if (x.asked(78, foreign)) {
+  if (x.asked(81, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(79, !same(given2, before2))) {
+  } else if (x.asked(82, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(80, conflict)) {
+    if (x.asked(83, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -2036,7 +2056,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(81, size(state.discarded) !== 0)) {
+  if (x.asked(84, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
@@ -2047,12 +2067,12 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
       }),
     }))
   }
-  state.founders = x.wrote(82, foundingNodes(x))
+  state.founders = x.wrote(85, foundingNodes(x))
   const mayStay = presumeActive(x, given2.cluster)
-  if (!x.asked(83, mayStay)) return // a member has to leave first
+  if (!x.asked(86, mayStay)) return // a member has to leave first
   const now = correct(x, given2, state.founders)
   let cluster: Cluster = effective(now)
-  if (x.asked(84, !state.ringVerdict.hasNewest)) {
+  if (x.asked(87, !state.ringVerdict.hasNewest)) {
     cluster = alter(cluster, { cib: heedingQuorum(cluster.cib) })
   }
   const changed = foreign
@@ -2064,32 +2084,32 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(85, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(88, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /** spec/cluster/replication/claims.mu */
 function setHeirs(x: ReplicatorWork, now: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(86, !same(now, state.heirs))) return // the value is unchanged
-  state.heirs = x.wrote(87, now)
+  if (!x.asked(89, !same(now, state.heirs))) return // the value is unchanged
+  state.heirs = x.wrote(90, now)
   x.emit(HeirsChanged$({ kind: 'HeirsChanged', heirs: state.heirs, revision: revision(x) }))
 }
 
 /** spec/cluster/replication/claims.mu */
 function forgetStanding(x: ReplicatorWork): void {
   const { state } = x
-  state.lacksState = x.wrote(88, true)
-  state.isWitness = x.wrote(89, false)
+  state.lacksState = x.wrote(91, true)
+  state.isWitness = x.wrote(92, false)
   setHeirs(x, emptySet<NodeId>())
 }
 
 /** spec/cluster/replication/claims.mu */
 function offerClaim(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(90, state.ringVotes !== null)) return // it would change no verdict
+  if (!x.asked(93, state.ringVotes !== null)) return // it would change no verdict
   const tally = state.ringVotes
   if (tally !== null) {
-    if (!x.asked(91, !state.isWitness || areDispensable(x, state.replicas))) return // it would change no verdict
+    if (!x.asked(94, !state.isWitness || areDispensable(x, state.replicas))) return // it would change no verdict
     x.emit(Announce$({
       kind: 'Announce',
       word: Claimed$({
@@ -2107,7 +2127,7 @@ function offerClaim(x: ReplicatorWork): void {
  */
 function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: SortedSet<NodeId>): void {
   const { self, state } = x
-  if (x.asked(92, has(strangers, self))) {
+  if (x.asked(95, has(strangers, self))) {
     forgetStanding(x)
   }
   const tally = state.ringVotes
@@ -2115,7 +2135,7 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     for (const n of strangers.items) {
       const theirs = given(get(state.claims, n), it => it !== null ? it.tally : tally)
       state.claims = x.wrote(
-        93,
+        96,
         put(state.claims, n, Claim$({ hasState: false, isWitness: false, heirs: emptySet<NodeId>(), tally: theirs })),
       )
     }
@@ -2127,12 +2147,12 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     isFounding: same(strangers, state.replicas) || revision(x).ring.seq === 0,
     claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
   })
-  state.ringVerdict = x.wrote(94, verdictOn(partition))
-  state.claims = x.wrote(95, emptyMap<NodeId, Claim>())
-  if (x.asked(96, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
-    state.lacksState = x.wrote(97, false)
+  state.ringVerdict = x.wrote(97, verdictOn(partition))
+  state.claims = x.wrote(98, emptyMap<NodeId, Claim>())
+  if (x.asked(99, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
+    state.lacksState = x.wrote(100, false)
     setHeirs(x, union(state.replicas, state.ringVerdict.absentHeirs))
-  } else if (x.asked(98, size(state.heirs) !== 0)) {
+  } else if (x.asked(101, size(state.heirs) !== 0)) {
     setHeirs(x, union(state.heirs, state.replicas))
   }
 }
@@ -2146,16 +2166,16 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
   const before2 = authority(x)
   const hasShrunk = !subset(state.ringVerdict.absentHeirs, awake)
   state.ringVerdict = x.wrote(
-    99,
+    102,
     alter(state.ringVerdict, { absentHeirs: intersect(state.ringVerdict.absentHeirs, awake) }),
   )
   const staying = union(intersect(state.replicas, awake), state.ringVerdict.absentHeirs)
-  if (x.asked(100, state.writable && size(staying) !== 0)) {
+  if (x.asked(103, state.writable && size(staying) !== 0)) {
     setHeirs(x, staying)
   }
-  if (x.asked(101, !same(authority(x), before2))) {
+  if (x.asked(104, !same(authority(x), before2))) {
     noteAuthority(x, same(before2, MayAct$({ kind: 'MayAct' })))
-  } else if (x.asked(102, hasShrunk)) {
+  } else if (x.asked(105, hasShrunk)) {
     recountDisks(x)
   }
 }
@@ -2163,17 +2183,17 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
 /** spec/cluster/replication/claims.mu */
 function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
   const { state } = x
-  if (x.asked(103, mayAct(x) !== hadIt)) {
+  if (x.asked(106, mayAct(x) !== hadIt)) {
     x.emit(AuthorityChanged$({ kind: 'AuthorityChanged', ring: state.synced, mayAct: mayAct(x) }))
   }
-  if (x.asked(104, state.writable)) {
-    state.lacksState = x.wrote(105, false)
+  if (x.asked(107, state.writable)) {
+    state.lacksState = x.wrote(108, false)
   }
-  if (x.asked(106, mayAct(x) && !state.isLeaving)) {
-    state.isWitness = x.wrote(107, true)
+  if (x.asked(109, mayAct(x) && !state.isLeaving)) {
+    state.isWitness = x.wrote(110, true)
   }
-  if (x.asked(108, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
-    state.isWitness = x.wrote(109, false)
+  if (x.asked(111, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
+    state.isWitness = x.wrote(112, false)
   }
   resumeRequests(x)
 }
@@ -2181,10 +2201,10 @@ function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
 /** spec/cluster/replication/claims.mu */
 function overrideWait(x: ReplicatorWork, from2: NodeId): void {
   const { self, state } = x
-  state.lacksState = x.wrote(110, false)
+  state.lacksState = x.wrote(113, false)
   setHeirs(x, state.replicas)
-  state.ringVerdict = x.wrote(111, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
-  if (x.asked(112, from2 === self)) {
+  state.ringVerdict = x.wrote(114, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
+  if (x.asked(115, from2 === self)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2192,9 +2212,9 @@ function overrideWait(x: ReplicatorWork, from2: NodeId): void {
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(113, List.of<Configuration>(now))
+  state.loaded = x.wrote(116, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(114, state.phase === 'Accepting')) {
+  if (x.asked(117, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -2202,13 +2222,13 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /** Runs when the ring's authority has changed. */
 function resumeRequests(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(115, !hasRivals(x))) return // nothing changes until they are down
+  if (!x.asked(118, !hasRivals(x))) return // nothing changes until they are down
   for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
-    state.pending = x.wrote(116, put(state.pending, id2, alter(valueAt(state.pending, id2, '313:7'), { held: false })))
+    state.pending = x.wrote(119, put(state.pending, id2, alter(valueAt(state.pending, id2, '315:7'), { held: false })))
     submit(x, id2)
   }
-  if (!x.asked(117, state.writable)) return // nothing changes without quorum
-  if (x.asked(118, revision(x).ring.seq === 0)) {
+  if (!x.asked(120, state.writable)) return // nothing changes without quorum
+  if (x.asked(121, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -2224,16 +2244,16 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '345:52').order, base: 0 }),
+    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '347:52').order, base: 0 }),
   }))
 }
 
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
 function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: NodeId): void {
   const { self, state } = x
-  if (x.asked(119, order.kind === 'Revise' && hasRivals(x))) {
-    if (x.asked(120, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(121, put(state.pending, id, alter(valueAt(state.pending, id, '352:49'), { held: true })))
+  if (x.asked(122, order.kind === 'Revise' && hasRivals(x))) {
+    if (x.asked(123, from2 === self && has(keysOf(state.pending), id))) {
+      state.pending = x.wrote(124, put(state.pending, id, alter(valueAt(state.pending, id, '354:49'), { held: true })))
     }
     return
   }
@@ -2242,53 +2262,53 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(122, allowed)) {
+      if (x.asked(125, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(123, !granted)) {
+      if (x.asked(126, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(124, allowed)) {
+      if (x.asked(127, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(125, allowed)) {
+  if (x.asked(128, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(126, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(129, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    127,
-    put(state.pending, id, alter(valueAt(state.pending, id, '365:5'), { waiting: state.replicas })),
+    130,
+    put(state.pending, id, alter(valueAt(state.pending, id, '367:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    128,
-    put(state.pending, id, alter(valueAt(state.pending, id, '366:5'), { needsDisks: mustBeStored(x, order) })),
+    131,
+    put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { needsDisks: mustBeStored(x, order) })),
   )
-  if (x.asked(129, order.kind === 'Revise')) {
+  if (x.asked(132, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      130,
-      put(state.pending, id, alter(valueAt(state.pending, id, '367:29'), { revision: revision(x) })),
+      133,
+      put(state.pending, id, alter(valueAt(state.pending, id, '369:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    131,
-    put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { refused: !accepted })),
+    134,
+    put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { refused: !accepted })),
   )
-  if (x.asked(132, !accepted && !valueAt(state.pending, id, '371:29').repeated)) {
+  if (x.asked(135, !accepted && !valueAt(state.pending, id, '373:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(133, !allowed)) {
+  if (x.asked(136, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2299,27 +2319,27 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(134, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(137, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(135, size(results) === 0)) {
+  if (x.asked(138, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(136, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(137, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(139, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(140, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(138, edit.resolves)) {
+  if (x.asked(141, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '399:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '401:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2335,7 +2355,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(139, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(142, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2345,14 +2365,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(140, valueAt(state.pending, id, '421:10').waiting !== null)) return
+  if (!x.asked(143, valueAt(state.pending, id, '423:10').waiting !== null)) return
   state.pending = x.wrote(
-    141,
+    144,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '422:5'), {
-        waiting: without(valueAt(state.pending, id, '422:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '424:5'), {
+        waiting: without(valueAt(state.pending, id, '424:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2361,9 +2381,9 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '426:15')
+  const one = valueAt(state.pending, id, '428:15')
   if (x.asked(
-    142,
+    145,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2373,19 +2393,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '434:32').refused
-  if (x.asked(143, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '436:32').refused
+  if (x.asked(146, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '436:11').revision
+  const made = valueAt(state.pending, id, '438:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(144, done2 && made.epoch > 0)) {
+      if (x.asked(147, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '439:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '439:61').storedBy)
+          unstored: valueAt(state.pending, id, '441:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '441:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2396,14 +2416,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(145, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(148, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(146, List.of<Configuration>())
-  state.conflicts = x.wrote(147, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(149, List.of<Configuration>())
+  state.conflicts = x.wrote(150, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2493,11 +2513,11 @@ function identifies({ state }: ReplicatorReading): boolean {
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:188:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:197:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:188:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:188:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:197:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:197:101'),
       ))
 }
 
@@ -2510,7 +2530,7 @@ function strangersTo(x: ReplicatorReading, sender: NodeId): SortedSet<NodeId> {
   if (!identifies(x) || revision(x).ring.seq === 0) {
     return emptySet<NodeId>()
   }
-  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:193:18').cluster
+  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:202:18').cluster
   return union(
     state.outsiders,
     setOf<NodeId>(
@@ -2719,11 +2739,11 @@ function areDispensable(x: ReplicatorReading, some: SortedSet<NodeId>): boolean 
 }
 
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '183:39')
+  return itemAt(state.loaded, 0, '184:39')
 }
 
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '184:29').lineage, 0, '184:29')
+  return itemAt(itemAt(state.loaded, 0, '185:29').lineage, 0, '185:29')
 }
 
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
@@ -2737,7 +2757,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '447:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '449:55') })
 }
 
 /**
@@ -2773,244 +2793,247 @@ const sitesOfReplicator: readonly Site[] = [
   /* 4 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 126, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
   /* 5 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 128, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
   /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 130, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
-  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 101, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 102, column: 5, text: 'keptNames := now', field: 'keptNames' },
-  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 138, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 139, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 5, text: 'names := {}', field: 'names' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 141, column: 5, text: 'presumed := {}', field: 'presumed' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 142, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 143, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 20 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 154, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 8, text: 'member not in folders' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 156, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 157, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 25 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 159, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 8, text: 'not identifies()' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 10, text: 'self in rejected' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 10, text: 'rejected != {}' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 178, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 179, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 180, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 182, column: 8, text: 'wantsCib' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 199, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or outsiders == replicas or revision().ring.seq == 0 or exists _, m in namings: m.established' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 208, column: 5, text: 'presumed := displaced(mappingOf(cluster), names) - { n for n, one in folders - outsiders where hasCib(one) }', field: 'presumed' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 210, column: 8, text: 'self in presumed' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 211, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 258, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 259, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 260, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 275, column: 8, text: 'now != given' },
-  /* 45 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 295, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 75, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 106, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 109, column: 8, text: 'holders == []' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 117, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 8, text: 'hasChosen and ringVerdict.hasNewest and (hasQuorum or ignores() and knowsAuthority(protocol))' },
-  /* 61 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 137, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 138, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 140, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'replicas == { self }' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 155, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 156, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 15, text: 'order is Revise(_)' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 166, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 71 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 178, column: 10, text: 'not older(stored, one.revision)' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 180, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 8, text: 'foreign' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 15, text: 'given != before' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 10, text: 'conflict' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 48, column: 8, text: 'discarded != []' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 51, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 83 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 56, column: 8, text: 'not ringVerdict.hasNewest' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 60, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 86 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 48, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 49, column: 5, text: 'heirs := now', field: 'heirs' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 53, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'isWitness := false', field: 'isWitness' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas))', reason: 'it would change no verdict' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 40, text: 'not isWitness or areDispensable(replicas)', reason: 'it would change no verdict' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 65, column: 8, text: 'self in strangers' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 69, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 79, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 80, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 82, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 83, column: 7, text: 'lacksState := false', field: 'lacksState' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 85, column: 15, text: 'heirs != {}' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 94, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 96, column: 8, text: 'writable and staying != {}' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 8, text: 'authority() != before' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 99, column: 15, text: 'hasShrunk' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 105, column: 8, text: 'mayAct() != hadIt' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 106, column: 8, text: 'writable' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 19, text: 'lacksState := false', field: 'lacksState' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 107, column: 8, text: 'mayAct() and not isLeaving' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 107, column: 37, text: 'isWitness := true', field: 'isWitness' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 109, column: 70, text: 'isWitness := false', field: 'isWitness' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 122, column: 5, text: 'lacksState := false', field: 'lacksState' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 124, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 125, column: 8, text: 'from == self' },
-  /* 113 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 114 */ { kind: 'if', file, line: 211, column: 8, text: 'phase == Accepting' },
-  /* 115 */ { kind: 'when', file, line: 311, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
-  /* 116 */ { kind: 'assign', file, line: 313, column: 7, text: 'pending[id].held := false', field: 'pending' },
-  /* 117 */ { kind: 'when', file, line: 316, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
-  /* 118 */ { kind: 'if', file, line: 318, column: 8, text: 'revision().ring.seq == 0' },
-  /* 119 */ { kind: 'if', file, line: 351, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 120 */ { kind: 'if', file, line: 352, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 121 */ { kind: 'assign', file, line: 352, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 122 */ { kind: 'where', file, line: 358, column: 26, text: 'allowed' },
-  /* 123 */ { kind: 'where', file, line: 360, column: 38, text: 'not granted' },
-  /* 124 */ { kind: 'if', file, line: 361, column: 15, text: 'allowed' },
-  /* 125 */ { kind: 'if', file, line: 363, column: 8, text: 'allowed' },
-  /* 126 */ { kind: 'when', file, line: 364, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 127 */ { kind: 'assign', file, line: 365, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 128 */ { kind: 'assign', file, line: 366, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 129 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
-  /* 130 */ { kind: 'assign', file, line: 367, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 131 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 132 */ { kind: 'if', file, line: 371, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 133 */ { kind: 'if', file, line: 375, column: 8, text: 'not allowed' },
-  /* 134 */ { kind: 'if', file, line: 381, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 135 */ { kind: 'if', file, line: 386, column: 8, text: 'results == []' },
-  /* 136 */ { kind: 'if', file, line: 390, column: 8, text: 'edit.content == Unchanged' },
-  /* 137 */ { kind: 'if', file, line: 393, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 138 */ { kind: 'if', file, line: 396, column: 8, text: 'edit.resolves' },
-  /* 139 */ { kind: 'when', file, line: 413, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 140 */ { kind: 'when', file, line: 421, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 141 */ { kind: 'assign', file, line: 422, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 142 */ { kind: 'if', file, line: 427, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 143 */ { kind: 'if', file, line: 435, column: 8, text: 'decided and not done' },
-  /* 144 */ { kind: 'where', file, line: 437, column: 24, text: 'done and made.epoch > 0' },
-  /* 145 */ { kind: 'assign', file, line: 443, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 146 */ { kind: 'assign', file, line: 458, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 147 */ { kind: 'assign', file, line: 459, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 148 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 82, column: 8, text: 'established' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 5, text: 'established := true', field: 'established' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 223, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
-  /* 172 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 173 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 175 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 45, column: 8, text: 'not lacksState and not older(revision(), least)' },
-  /* 179 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 180 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 117, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
-  /* 182 */ { kind: 'when', file, line: 187, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 183 */ { kind: 'assign', file, line: 188, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 184 */ { kind: 'assign', file, line: 189, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 185 */ { kind: 'when', file, line: 193, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 186 */ { kind: 'assign', file, line: 194, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 187 */ { kind: 'assign', file, line: 195, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 188 */ { kind: 'assign', file, line: 216, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 189 */ { kind: 'assign', file, line: 218, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 190 */ { kind: 'assign', file, line: 219, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 191 */ { kind: 'assign', file, line: 220, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 192 */ { kind: 'assign', file, line: 221, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 193 */ { kind: 'assign', file, line: 222, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 194 */ { kind: 'assign', file, line: 223, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 195 */ { kind: 'assign', file, line: 224, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 196 */ { kind: 'assign', file, line: 225, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 197 */ { kind: 'if', file, line: 229, column: 10, text: 'isPerishable(p.order)' },
-  /* 198 */ { kind: 'assign', file, line: 232, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
-  /* 199 */ { kind: 'when', file, line: 237, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 200 */ { kind: 'if', file, line: 238, column: 8, text: 'diskCondition != Healthy' },
-  /* 201 */ { kind: 'if', file, line: 239, column: 8, text: 'config.comparesDigests' },
-  /* 202 */ { kind: 'where', file, line: 250, column: 37, text: 'ring == synced' },
-  /* 203 */ { kind: 'assign', file, line: 250, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 204 */ { kind: 'where', file, line: 251, column: 59, text: 'ring == synced' },
-  /* 205 */ { kind: 'assign', file, line: 252, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 206 */ { kind: 'when', file, line: 253, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 207 */ { kind: 'assign', file, line: 254, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 208 */ { kind: 'when', file, line: 255, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 209 */ { kind: 'if', file, line: 258, column: 12, text: 'admitted and allHaveIt()' },
-  /* 210 */ { kind: 'if', file, line: 260, column: 19, text: 'admitted and self == newest()' },
-  /* 211 */ { kind: 'assign', file, line: 263, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 212 */ { kind: 'where', file, line: 265, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 213 */ { kind: 'where', file, line: 271, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 214 */ { kind: 'where', file, line: 275, column: 38, text: 'ring == synced and wantsCib' },
-  /* 215 */ { kind: 'assign', file, line: 276, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 216 */ { kind: 'where', file, line: 280, column: 34, text: 'ring == synced' },
-  /* 217 */ { kind: 'assign', file, line: 280, column: 52, text: 'claims[from] := claim', field: 'claims' },
-  /* 218 */ { kind: 'where', file, line: 281, column: 34, text: 'ring == synced' },
-  /* 219 */ { kind: 'where', file, line: 282, column: 39, text: 'ring == synced' },
-  /* 220 */ { kind: 'assign', file, line: 282, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 221 */ { kind: 'where', file, line: 283, column: 36, text: 'ring == synced' },
-  /* 222 */ { kind: 'assign', file, line: 283, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 223 */ { kind: 'where', file, line: 284, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 224 */ { kind: 'assign', file, line: 285, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 225 */ { kind: 'where', file, line: 286, column: 44, text: 'phase == Accepting' },
-  /* 226 */ { kind: 'where', file, line: 287, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 227 */ { kind: 'where', file, line: 288, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 228 */ { kind: 'where', file, line: 289, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 229 */ { kind: 'where', file, line: 290, column: 40, text: 'ring == synced' },
-  /* 230 */ { kind: 'if', file, line: 299, column: 8, text: 'phase == Syncing' },
-  /* 231 */ { kind: 'assign', file, line: 303, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 232 */ { kind: 'assign', file, line: 304, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
-  /* 233 */ { kind: 'if', file, line: 305, column: 8, text: 'writable' },
-  /* 234 */ { kind: 'assign', file, line: 305, column: 19, text: 'served := true', field: 'served' },
-  /* 235 */ { kind: 'when', file, line: 330, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 236 */ { kind: 'if', file, line: 331, column: 8, text: 'order == RequestShutdown' },
-  /* 237 */ { kind: 'assign', file, line: 332, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 238 */ { kind: 'assign', file, line: 333, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 239 */ { kind: 'if', file, line: 334, column: 10, text: 'wantsCib' },
-  /* 240 */ { kind: 'if', file, line: 336, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 241 */ { kind: 'assign', file, line: 341, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 242 */ { kind: 'if', file, line: 342, column: 8, text: 'phase == Accepting' },
-  /* 243 */ { kind: 'if', file, line: 342, column: 50, text: 'isPerishable(order)' },
-  /* 244 */ { kind: 'assign', file, line: 347, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 98, column: 10, text: 'description is Some(own) and established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 98, column: 39, text: 'established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
+  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 100, column: 10, text: 'not keys(witnessed) meets keys(displaced(mappingOf(configuration().cluster), ownFile(own).names))', reason: 'such a machine has yet to be fenced' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 13 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 110, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 116, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 5, text: 'names := {}', field: 'names' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 5, text: 'presumed := {}', field: 'presumed' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 23 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 163, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 8, text: 'member not in folders' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 165, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 28 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 8, text: 'not identifies()' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 183, column: 10, text: 'self in rejected' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 184, column: 10, text: 'rejected != {}' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 185, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 187, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 189, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 191, column: 8, text: 'wantsCib' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 209, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or outsiders == replicas or revision().ring.seq == 0 or (exists _, m in namings: m.established) or exists _, one in folders - outsiders: hasCib(one) and one.fit == AtHome' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 5, text: 'presumed := displaced(mappingOf(cluster), names) - { n for n, one in folders - outsiders where hasCib(one) }', field: 'presumed' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 221, column: 8, text: 'self in presumed' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
+  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 269, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 270, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 271, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 286, column: 8, text: 'now != given' },
+  /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 306, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 75, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 106, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 109, column: 8, text: 'holders == []' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 117, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 8, text: 'hasChosen and ringVerdict.hasNewest and (hasQuorum or ignores() and knowsAuthority(protocol))' },
+  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 137, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 138, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 140, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'replicas == { self }' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 155, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 156, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 15, text: 'order is Revise(_)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 166, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 178, column: 10, text: 'not older(stored, one.revision)' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 180, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 8, text: 'foreign' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 15, text: 'given != before' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 10, text: 'conflict' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 48, column: 8, text: 'discarded != []' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 51, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 56, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 60, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 89 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 48, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 49, column: 5, text: 'heirs := now', field: 'heirs' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 53, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'isWitness := false', field: 'isWitness' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas))', reason: 'it would change no verdict' },
+  /* 94 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 40, text: 'not isWitness or areDispensable(replicas)', reason: 'it would change no verdict' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 65, column: 8, text: 'self in strangers' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 69, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 79, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 80, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 82, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 83, column: 7, text: 'lacksState := false', field: 'lacksState' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 85, column: 15, text: 'heirs != {}' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 94, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 96, column: 8, text: 'writable and staying != {}' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 8, text: 'authority() != before' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 99, column: 15, text: 'hasShrunk' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 105, column: 8, text: 'mayAct() != hadIt' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 106, column: 8, text: 'writable' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 19, text: 'lacksState := false', field: 'lacksState' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 107, column: 8, text: 'mayAct() and not isLeaving' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 107, column: 37, text: 'isWitness := true', field: 'isWitness' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 109, column: 70, text: 'isWitness := false', field: 'isWitness' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 122, column: 5, text: 'lacksState := false', field: 'lacksState' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 124, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 125, column: 8, text: 'from == self' },
+  /* 116 */ { kind: 'assign', file, line: 210, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 117 */ { kind: 'if', file, line: 212, column: 8, text: 'phase == Accepting' },
+  /* 118 */ { kind: 'when', file, line: 313, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 119 */ { kind: 'assign', file, line: 315, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 120 */ { kind: 'when', file, line: 318, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 121 */ { kind: 'if', file, line: 320, column: 8, text: 'revision().ring.seq == 0' },
+  /* 122 */ { kind: 'if', file, line: 353, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 123 */ { kind: 'if', file, line: 354, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 124 */ { kind: 'assign', file, line: 354, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 125 */ { kind: 'where', file, line: 360, column: 26, text: 'allowed' },
+  /* 126 */ { kind: 'where', file, line: 362, column: 38, text: 'not granted' },
+  /* 127 */ { kind: 'if', file, line: 363, column: 15, text: 'allowed' },
+  /* 128 */ { kind: 'if', file, line: 365, column: 8, text: 'allowed' },
+  /* 129 */ { kind: 'when', file, line: 366, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 130 */ { kind: 'assign', file, line: 367, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 131 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 132 */ { kind: 'if', file, line: 369, column: 8, text: 'order is Revise(_)' },
+  /* 133 */ { kind: 'assign', file, line: 369, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 134 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 135 */ { kind: 'if', file, line: 373, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 136 */ { kind: 'if', file, line: 377, column: 8, text: 'not allowed' },
+  /* 137 */ { kind: 'if', file, line: 383, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 138 */ { kind: 'if', file, line: 388, column: 8, text: 'results == []' },
+  /* 139 */ { kind: 'if', file, line: 392, column: 8, text: 'edit.content == Unchanged' },
+  /* 140 */ { kind: 'if', file, line: 395, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 141 */ { kind: 'if', file, line: 398, column: 8, text: 'edit.resolves' },
+  /* 142 */ { kind: 'when', file, line: 415, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 143 */ { kind: 'when', file, line: 423, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 144 */ { kind: 'assign', file, line: 424, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 145 */ { kind: 'if', file, line: 429, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 146 */ { kind: 'if', file, line: 437, column: 8, text: 'decided and not done' },
+  /* 147 */ { kind: 'where', file, line: 439, column: 24, text: 'done and made.epoch > 0' },
+  /* 148 */ { kind: 'assign', file, line: 445, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 149 */ { kind: 'assign', file, line: 460, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 150 */ { kind: 'assign', file, line: 461, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 234, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 175 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 177 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 45, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 181 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 117, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 184 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 185 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 186 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 187 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 188 */ { kind: 'assign', file, line: 195, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 189 */ { kind: 'assign', file, line: 196, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 190 */ { kind: 'assign', file, line: 217, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 191 */ { kind: 'assign', file, line: 219, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 192 */ { kind: 'assign', file, line: 220, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 193 */ { kind: 'assign', file, line: 221, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 194 */ { kind: 'assign', file, line: 222, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 195 */ { kind: 'assign', file, line: 223, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 196 */ { kind: 'assign', file, line: 224, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 197 */ { kind: 'assign', file, line: 225, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 198 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 199 */ { kind: 'assign', file, line: 227, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 200 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
+  /* 201 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 202 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 203 */ { kind: 'if', file, line: 240, column: 8, text: 'diskCondition != Healthy' },
+  /* 204 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
+  /* 205 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
+  /* 206 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 207 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
+  /* 208 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 209 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 210 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 211 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 212 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
+  /* 213 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
+  /* 214 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 215 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 216 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 217 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
+  /* 218 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 219 */ { kind: 'where', file, line: 282, column: 34, text: 'ring == synced' },
+  /* 220 */ { kind: 'assign', file, line: 282, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 221 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
+  /* 222 */ { kind: 'where', file, line: 284, column: 39, text: 'ring == synced' },
+  /* 223 */ { kind: 'assign', file, line: 284, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 224 */ { kind: 'where', file, line: 285, column: 36, text: 'ring == synced' },
+  /* 225 */ { kind: 'assign', file, line: 285, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 226 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 227 */ { kind: 'assign', file, line: 287, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 228 */ { kind: 'where', file, line: 288, column: 44, text: 'phase == Accepting' },
+  /* 229 */ { kind: 'where', file, line: 289, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 230 */ { kind: 'where', file, line: 290, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 231 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 232 */ { kind: 'where', file, line: 292, column: 40, text: 'ring == synced' },
+  /* 233 */ { kind: 'if', file, line: 301, column: 8, text: 'phase == Syncing' },
+  /* 234 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 235 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
+  /* 236 */ { kind: 'if', file, line: 307, column: 8, text: 'writable' },
+  /* 237 */ { kind: 'assign', file, line: 307, column: 19, text: 'served := true', field: 'served' },
+  /* 238 */ { kind: 'when', file, line: 332, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 239 */ { kind: 'if', file, line: 333, column: 8, text: 'order == RequestShutdown' },
+  /* 240 */ { kind: 'assign', file, line: 334, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 241 */ { kind: 'assign', file, line: 335, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 242 */ { kind: 'if', file, line: 336, column: 10, text: 'wantsCib' },
+  /* 243 */ { kind: 'if', file, line: 338, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 244 */ { kind: 'assign', file, line: 343, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 245 */ { kind: 'if', file, line: 344, column: 8, text: 'phase == Accepting' },
+  /* 246 */ { kind: 'if', file, line: 344, column: 50, text: 'isPerishable(order)' },
+  /* 247 */ { kind: 'assign', file, line: 349, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {

@@ -5,7 +5,6 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
 import {
   alter,
-  append,
   concat,
   drop,
   dropKeys,
@@ -112,6 +111,13 @@ export type OrderedMessage = Rec & { /** msg */ readonly word: ControllerMessage
 
 export type Carry = Rec & { readonly kind: 'Carry'; /** msg */ readonly word: ControllerMessage }
 
+/** A `Claimed` has an effect only with its sender's `RevisionOffer`, so the two travel together. */
+export type CarryOffer = Rec & {
+  readonly kind: 'CarryOffer'
+  readonly claim: ControllerMessage
+  readonly offer: ControllerMessage
+}
+
 /** With `transitional`, the messages are delivered in the transitional configuration. */
 export type Ordered = Rec & {
   readonly kind: 'Ordered'
@@ -211,6 +217,13 @@ export const CarryShape: RecordShape = {
   name: 'Carry',
   tag: true,
   fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }],
+}
+
+export const CarryOfferShape: RecordShape = {
+  kind: 'record',
+  name: 'CarryOffer',
+  tag: true,
+  fields: [{ name: 'claim', shape: ControllerMessageShape }, { name: 'offer', shape: ControllerMessageShape }],
 }
 
 export const OrderedShape: RecordShape = {
@@ -399,7 +412,6 @@ const tells$ = maker<Tells>('kind', 'node')
 const Here$ = maker<Here>('kind')
 const Renew$ = maker<Renew>('kind')
 const Booted$ = maker<Booted>('kind', 'boots')
-const Carry$ = maker<Carry>('kind', 'word')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
@@ -410,6 +422,8 @@ const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 const Switch$ = maker<Switch>('kind', 'node')
+const CarryOffer$ = maker<CarryOffer>('kind', 'claim', 'offer')
+const Carry$ = maker<Carry>('kind', 'word')
 const Off$ = maker<TieBreaker>('kind')
 const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'tieBreaker', 'listed', 'fewest')
 const VotesCounted$ = maker<VotesCounted>('kind', 'tally')
@@ -454,6 +468,7 @@ export const outdatedList: Topology = Topology$({
 export function isRound(msg: ControllerMessage): boolean {
   return msg.kind === 'Offers' ||
     msg.kind === 'CommitOffer' ||
+    msg.kind === 'Claimed' ||
     msg.kind === 'RevisionStored' ||
     msg.kind === 'StatusReport' ||
     msg.kind === 'Applied' ||
@@ -572,39 +587,40 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .with('Unplug', () => (x, { body }) => onUnplug(x, body as Unplug))
     .with('Ready', () => (x, { body, from }) => onReady(x, body as Ready, from))
     .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
+    .with('CarryOffer', () => (x, { body, from }) => onCarryOffer(x, body as CarryOffer, from))
     .otherwise(() => ignoring('not handled here'))
 }
 
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
-  if (x.asked(19, has(state.off, peer))) {
-    state.off = x.wrote(20, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(21, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '122:22')))
+  if (x.asked(33, has(state.off, peer))) {
+    state.off = x.wrote(34, without(state.off, setOf<NodeId>([peer])))
+    state.boots = x.wrote(35, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '125:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
-  if (x.asked(22, has(config.outside, peer))) {
-    state.present = x.wrote(23, union(state.present, setOf<NodeId>([peer])))
+  if (x.asked(36, has(config.outside, peer))) {
+    state.present = x.wrote(37, union(state.present, setOf<NodeId>([peer])))
   } else {
     const other = config.neighbour
     matched: {
       if (other !== null) {
-        if (x.asked(24, has(state.rings, other))) {
+        if (x.asked(38, has(state.rings, other))) {
           form(x, union(peersOf(x, other), setOf<NodeId>([peer])))
           break matched
         }
       }
       {
-        if (x.asked(25, state.bootsAlone)) {
-          state.bootsAlone = x.wrote(26, false)
+        if (x.asked(39, state.bootsAlone)) {
+          state.bootsAlone = x.wrote(40, false)
           x.emit(ContactLost$({ kind: 'ContactLost', machines: union(keysOf(state.rings), setOf<NodeId>([peer])) }))
           form(x, setOf<NodeId>([peer]))
-        } else if (x.asked(27, state.bootsTogether)) {
-          state.bootsTogether = x.wrote(28, false)
-          state.gathering = x.wrote(29, union(state.gathering, setOf<NodeId>([peer])))
+        } else if (x.asked(41, state.bootsTogether)) {
+          state.bootsTogether = x.wrote(42, false)
+          state.gathering = x.wrote(43, union(state.gathering, setOf<NodeId>([peer])))
         } else {
           form(x, union(union(keysOf(state.rings), state.gathering), setOf<NodeId>([peer])))
-          state.gathering = x.wrote(30, emptySet<NodeId>())
+          state.gathering = x.wrote(44, emptySet<NodeId>())
         }
         break matched
       }
@@ -614,13 +630,13 @@ function onHere(x: RoomWork, peer: NodeId): void {
 
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
-  state.dying = x.wrote(31, without(state.dying, setOf<NodeId>([peer])))
-  state.present = x.wrote(32, without(state.present, setOf<NodeId>([peer])))
-  state.gathering = x.wrote(33, without(state.gathering, setOf<NodeId>([peer])))
-  if (x.asked(34, has(keysOf(state.switched), peer))) {
+  state.dying = x.wrote(45, without(state.dying, setOf<NodeId>([peer])))
+  state.present = x.wrote(46, without(state.present, setOf<NodeId>([peer])))
+  state.gathering = x.wrote(47, without(state.gathering, setOf<NodeId>([peer])))
+  if (x.asked(48, has(keysOf(state.switched), peer))) {
     powerOff(x, peer)
   }
-  if (x.asked(35, has(keysOf(state.rings), peer))) {
+  if (x.asked(49, has(keysOf(state.rings), peer))) {
     withoutOfRoom(x, peer)
   }
 }
@@ -633,36 +649,36 @@ function onDivide(x: RoomWork, { side }: Divide): void {
   const { state } = x
   // these nodes share no ring with others
   if (!x.asked(
-    36,
+    50,
     subset(side, keysOf(state.rings)) &&
-      subset(side, peersOf(x, min(side, '151:58'))) &&
-      !same(side, peersOf(x, min(side, '151:89'))),
-  )) return x.refuse(36)
-  x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, min(side, '153:40')) }))
-  form(x, without(peersOf(x, min(side, '154:18')), side))
+      subset(side, peersOf(x, min(side, '154:58'))) &&
+      !same(side, peersOf(x, min(side, '154:89'))),
+  )) return x.refuse(50)
+  x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, min(side, '156:40')) }))
+  form(x, without(peersOf(x, min(side, '157:18')), side))
   form(x, side)
 }
 
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
-  state.torn = x.wrote(37, setOf<NodeId>([alone]))
+  state.torn = x.wrote(51, setOf<NodeId>([alone]))
 }
 
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
-  state.torn = x.wrote(38, setOf<NodeId>([alone]))
-  state.straddled = x.wrote(39, true)
+  state.torn = x.wrote(52, setOf<NodeId>([alone]))
+  state.straddled = x.wrote(53, true)
 }
 
 function onOverhear(x: RoomWork, { alone }: Overhear): void {
   const { state } = x
-  state.torn = x.wrote(40, setOf<NodeId>([alone]))
-  state.overhears = x.wrote(41, true)
+  state.torn = x.wrote(54, setOf<NodeId>([alone]))
+  state.overhears = x.wrote(55, true)
 }
 
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
-  if (x.asked(42, has(keysOf(state.rings), node))) {
+  if (x.asked(56, has(keysOf(state.rings), node))) {
     form(x, peersOf(x, node))
   }
 }
@@ -673,25 +689,25 @@ function onRenew(x: RoomWork, peer: NodeId): void {
 
 function onBootAlone(x: RoomWork): void {
   const { state } = x
-  state.bootsAlone = x.wrote(43, true)
+  state.bootsAlone = x.wrote(57, true)
 }
 
 function onBootTogether(x: RoomWork): void {
   const { state } = x
-  state.bootsTogether = x.wrote(44, true)
+  state.bootsTogether = x.wrote(58, true)
 }
 
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
   if (!x.asked(
-    45,
+    59,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '173:38'), valueAt(state.rings, b, '173:50'))
+        b => !same(valueAt(state.rings, a, '176:38'), valueAt(state.rings, b, '176:50'))
       )
     ),
-  )) return x.refuse(45)
+  )) return x.refuse(59)
   form(x, keysOf(state.rings))
 }
 
@@ -699,20 +715,20 @@ function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
   if (!x.asked(
-    46,
+    60,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '177:38'), valueAt(state.rings, b, '177:50'))
+        b => same(valueAt(state.rings, a, '180:38'), valueAt(state.rings, b, '180:50'))
       )
     ),
-  )) return x.refuse(46)
+  )) return x.refuse(60)
   x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
-  state.dying = x.wrote(47, keysOf(state.rings))
-  state.rings = x.wrote(48, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(49, emptyMap<NodeId, List<ControllerMessage>>())
-  state.unready = x.wrote(50, emptySet<NodeId>())
-  state.carried = x.wrote(51, emptyMap<NodeId, List<ControllerMessage>>())
+  state.dying = x.wrote(61, keysOf(state.rings))
+  state.rings = x.wrote(62, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(63, emptyMap<NodeId, List<ControllerMessage>>())
+  state.unready = x.wrote(64, emptySet<NodeId>())
+  state.carried = x.wrote(65, emptyMap<NodeId, List<ControllerMessage>>())
 }
 
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
@@ -727,78 +743,27 @@ function onUnplug(x: RoomWork, { node }: Unplug): void {
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
-  if (!x.asked(52, same(get(state.rings, peer), ring))) return x.refuse(52)
-  state.unready = x.wrote(53, without(state.unready, setOf<NodeId>([peer])))
+  if (!x.asked(66, same(get(state.rings, peer), ring))) return x.refuse(66)
+  state.unready = x.wrote(67, without(state.unready, setOf<NodeId>([peer])))
   const view = peersOf(x, peer)
-  if (!x.asked(54, !meets(state.unready, view))) return x.refuse(54) // other members are not ready
+  if (!x.asked(68, !meets(state.unready, view))) return x.refuse(68) // other members are not ready
   x.send(Synced$({ kind: 'Synced', members: view }), view)
   let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
     words = concat(words, new List<OrderedMessage>(queue.items.map(msg => OrderedMessage$({ word: msg, from: n }))))
   }
-  if (x.asked(55, size(words) !== 0)) {
+  if (x.asked(69, size(words) !== 0)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
-  state.carried = x.wrote(56, dropKeys(state.carried, view))
+  state.carried = x.wrote(70, dropKeys(state.carried, view))
 }
 
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
-  const { state } = x
-  if (!x.asked(57, has(keysOf(state.rings), peer))) return x.refuse(57) // its daemon is being killed
-  if (x.asked(58, has(state.unready, peer))) {
-    state.carried = x.wrote(
-      59,
-      put(state.carried, peer, append(get(state.carried, peer) ?? List.of<ControllerMessage>(), msg)),
-    )
-    return
-  }
-  const view = peersOf(x, peer)
-  state.rounds = x.wrote(
-    60,
-    put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<ControllerMessage>(), msg)),
-  )
-  let words: List<OrderedMessage> = List.of<OrderedMessage>()
-  for (let turn = 0; x.asked(61, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '263:5')
-    const senders = due(x, view)
-    words = concat(
-      words,
-      new List<OrderedMessage>(
-        senders.items.map(
-          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '265:45'), 0, '265:45'), from: n })
-        ),
-      ),
-    )
-    state.rounds = x.wrote(
-      62,
-      merge(
-        dropKeys(state.rounds, senders),
-        mapOf<NodeId, List<ControllerMessage>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '266:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '266:46'), 1)] as const
-          ),
-        ),
-      ),
-    )
-  }
-  if (!x.asked(63, size(words) !== 0)) return x.refuse(63) // the round is not complete
-  if (x.asked(64, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
-    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
-    x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
-    part(x, min(state.torn, '272:12'))
-    state.torn = x.wrote(65, emptySet<NodeId>())
-    state.overhears = x.wrote(66, false)
-  } else if (x.asked(67, has(state.torn, peer) && !state.overhears)) {
-    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
-    if (x.asked(68, state.straddled)) {
-      x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
-    }
-    state.torn = x.wrote(69, emptySet<NodeId>())
-    state.straddled = x.wrote(70, false)
-    part(x, peer)
-  } else {
-    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
-  }
+  carry(x, List.of<ControllerMessage>(msg), peer)
+}
+
+function onCarryOffer(x: RoomWork, { claim, offer }: CarryOffer, peer: NodeId): void {
+  carry(x, List.of<ControllerMessage>(claim, offer), peer)
 }
 
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
@@ -824,7 +789,7 @@ function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '207:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '210:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
@@ -851,8 +816,8 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
 
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.highest = x.wrote(13, int(state.highest + 1, '226:16'))
-  const ring = Ring$({ rep: min(view, '227:26'), seq: state.highest })
+  state.highest = x.wrote(13, int(state.highest + 1, '229:16'))
+  const ring = Ring$({ rep: min(view, '230:26'), seq: state.highest })
   if (x.asked(14, config.tellsCompanions)) {
     for (const n of view.items) {
       x.send(
@@ -879,19 +844,83 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rounds = x.wrote(18, dropKeys(state.rounds, view))
 }
 
+function carry(x: RoomWork, msgs: List<ControllerMessage>, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(19, has(keysOf(state.rings), peer))) return // its daemon is being killed
+  if (x.asked(20, has(state.unready, peer))) {
+    state.carried = x.wrote(
+      21,
+      put(state.carried, peer, concat(get(state.carried, peer) ?? List.of<ControllerMessage>(), msgs)),
+    )
+    return
+  }
+  const view = peersOf(x, peer)
+  state.rounds = x.wrote(
+    22,
+    put(state.rounds, peer, concat(get(state.rounds, peer) ?? List.of<ControllerMessage>(), msgs)),
+  )
+  let words: List<OrderedMessage> = List.of<OrderedMessage>()
+  for (let turn = 0; x.asked(23, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '268:5')
+    const senders = due(x, view)
+    words = concat(
+      words,
+      new List<OrderedMessage>(
+        senders.items.map(
+          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '270:45'), 0, '270:45'), from: n })
+        ),
+      ),
+    )
+    state.rounds = x.wrote(
+      24,
+      merge(
+        dropKeys(state.rounds, senders),
+        mapOf<NodeId, List<ControllerMessage>>(
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '271:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '271:46'), 1)] as const
+          ),
+        ),
+      ),
+    )
+  }
+  if (!x.asked(25, size(words) !== 0)) return // the round is not complete
+  if (x.asked(26, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
+    part(x, min(state.torn, '277:12'))
+    state.torn = x.wrote(27, emptySet<NodeId>())
+    state.overhears = x.wrote(28, false)
+  } else if (x.asked(29, has(state.torn, peer) && !state.overhears)) {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
+    if (x.asked(30, state.straddled)) {
+      x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
+    }
+    state.torn = x.wrote(31, emptySet<NodeId>())
+    state.straddled = x.wrote(32, false)
+    part(x, peer)
+  } else {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
+  }
+}
+
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '117:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '120:72'))).map(([n, r]) => n),
   )
 }
 
 function due({ config, state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
     pairs(keepKeys(state.rounds, view)).filter(
-      ([n, queue]) => config.splitsRounds || !isRound(itemAt(queue, 0, '286:91'))
+      ([n, queue]) => config.splitsRounds || !isRound(itemAt(queue, 0, '291:91'))
     ).map(([n, queue]) => n),
   )
-  return size(free) === 0 && subset(view, keysOf(state.rounds)) ? view : free
+  const claiming = setOf<NodeId>(
+    pairs(keepKeys(state.rounds, view)).filter(([n2, queue2]) => itemAt(queue2, 0, '292:60').kind === 'Claimed').map(
+      ([n2, queue2]) => n2
+    ),
+  )
+  return size(free) !== 0 || !subset(view, keysOf(state.rounds)) ? free : size(claiming) !== 0 ? claiming : view
 }
 
 const settingsOfRoom: Settings<RoomConfig> = {
@@ -911,77 +940,77 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 194, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 195, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 198, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 199, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 200, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 205, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 208, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 212, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 219, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 220, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 221, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'assign', file, line: 222, column: 5, text: 'carried := carried - { node }', field: 'carried' },
-  /* 12 */ { kind: 'if', file, line: 223, column: 8, text: 'others != {}' },
-  /* 13 */ { kind: 'assign', file, line: 226, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 14 */ { kind: 'if', file, line: 228, column: 8, text: 'config.tellsCompanions' },
-  /* 15 */ { kind: 'assign', file, line: 235, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 16 */ { kind: 'assign', file, line: 236, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 17 */ { kind: 'assign', file, line: 237, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
-  /* 18 */ { kind: 'assign', file, line: 238, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 19 */ { kind: 'if', file, line: 120, column: 8, text: 'peer in off' },
-  /* 20 */ { kind: 'assign', file, line: 121, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 21 */ { kind: 'assign', file, line: 122, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 22 */ { kind: 'if', file, line: 126, column: 8, text: 'peer in config.outside' },
-  /* 23 */ { kind: 'assign', file, line: 127, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 24 */ { kind: 'where', file, line: 128, column: 51, text: 'other in rings' },
-  /* 25 */ { kind: 'if', file, line: 130, column: 15, text: 'bootsAlone' },
-  /* 26 */ { kind: 'assign', file, line: 131, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 27 */ { kind: 'if', file, line: 134, column: 15, text: 'bootsTogether' },
-  /* 28 */ { kind: 'assign', file, line: 135, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
-  /* 29 */ { kind: 'assign', file, line: 136, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
-  /* 30 */ { kind: 'assign', file, line: 139, column: 7, text: 'gathering := {}', field: 'gathering' },
-  /* 31 */ { kind: 'assign', file, line: 143, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 32 */ { kind: 'assign', file, line: 144, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 33 */ { kind: 'assign', file, line: 145, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
-  /* 34 */ { kind: 'if', file, line: 146, column: 8, text: 'peer in keys(switched)' },
-  /* 35 */ { kind: 'if', file, line: 147, column: 8, text: 'peer in keys(rings)' },
-  /* 36 */ { kind: 'when', file, line: 151, column: 10, text: 'side subset keys(rings) and side subset peersOf(min(side)) and side != peersOf(min(side))', reason: 'these nodes share no ring with others' },
-  /* 37 */ { kind: 'assign', file, line: 157, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 38 */ { kind: 'assign', file, line: 159, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 39 */ { kind: 'assign', file, line: 160, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 40 */ { kind: 'assign', file, line: 163, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 41 */ { kind: 'assign', file, line: 164, column: 5, text: 'overhears := true', field: 'overhears' },
-  /* 42 */ { kind: 'if', file, line: 167, column: 8, text: 'node in keys(rings)' },
-  /* 43 */ { kind: 'assign', file, line: 170, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 44 */ { kind: 'assign', file, line: 171, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
-  /* 45 */ { kind: 'when', file, line: 173, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 46 */ { kind: 'when', file, line: 177, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 47 */ { kind: 'assign', file, line: 180, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 48 */ { kind: 'assign', file, line: 181, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 49 */ { kind: 'assign', file, line: 182, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 50 */ { kind: 'assign', file, line: 183, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 51 */ { kind: 'assign', file, line: 184, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 52 */ { kind: 'when', file, line: 241, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 53 */ { kind: 'assign', file, line: 242, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 54 */ { kind: 'when', file, line: 244, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
-  /* 55 */ { kind: 'if', file, line: 250, column: 8, text: 'words != []' },
-  /* 56 */ { kind: 'assign', file, line: 251, column: 5, text: 'carried := carried - view', field: 'carried' },
-  /* 57 */ { kind: 'when', file, line: 255, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 58 */ { kind: 'if', file, line: 256, column: 8, text: 'peer in unready' },
-  /* 59 */ { kind: 'assign', file, line: 257, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
-  /* 60 */ { kind: 'assign', file, line: 261, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 61 */ { kind: 'while', file, line: 263, column: 11, text: 'due(view) != {}' },
-  /* 62 */ { kind: 'assign', file, line: 266, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 63 */ { kind: 'when', file, line: 268, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 64 */ { kind: 'if', file, line: 269, column: 8, text: 'overhears and torn subset view - { peer }' },
-  /* 65 */ { kind: 'assign', file, line: 273, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 66 */ { kind: 'assign', file, line: 274, column: 7, text: 'overhears := false', field: 'overhears' },
-  /* 67 */ { kind: 'if', file, line: 275, column: 15, text: 'peer in torn and not overhears' },
-  /* 68 */ { kind: 'if', file, line: 277, column: 10, text: 'straddled' },
-  /* 69 */ { kind: 'assign', file, line: 278, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 70 */ { kind: 'assign', file, line: 279, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 198, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 201, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 202, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 203, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 208, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 211, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 215, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 222, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 223, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 224, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 225, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 226, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'if', file, line: 231, column: 8, text: 'config.tellsCompanions' },
+  /* 15 */ { kind: 'assign', file, line: 238, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 16 */ { kind: 'assign', file, line: 239, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 17 */ { kind: 'assign', file, line: 240, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 18 */ { kind: 'assign', file, line: 241, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 19 */ { kind: 'when', file, line: 260, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 20 */ { kind: 'if', file, line: 261, column: 8, text: 'peer in unready' },
+  /* 21 */ { kind: 'assign', file, line: 262, column: 7, text: 'carried[peer] := (get(carried, peer) ?? []) + msgs', field: 'carried' },
+  /* 22 */ { kind: 'assign', file, line: 266, column: 5, text: 'rounds[peer] := (get(rounds, peer) ?? []) + msgs', field: 'rounds' },
+  /* 23 */ { kind: 'while', file, line: 268, column: 11, text: 'due(view) != {}' },
+  /* 24 */ { kind: 'assign', file, line: 271, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 25 */ { kind: 'when', file, line: 273, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 26 */ { kind: 'if', file, line: 274, column: 8, text: 'overhears and torn subset view - { peer }' },
+  /* 27 */ { kind: 'assign', file, line: 278, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 28 */ { kind: 'assign', file, line: 279, column: 7, text: 'overhears := false', field: 'overhears' },
+  /* 29 */ { kind: 'if', file, line: 280, column: 15, text: 'peer in torn and not overhears' },
+  /* 30 */ { kind: 'if', file, line: 282, column: 10, text: 'straddled' },
+  /* 31 */ { kind: 'assign', file, line: 283, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 32 */ { kind: 'assign', file, line: 284, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 33 */ { kind: 'if', file, line: 123, column: 8, text: 'peer in off' },
+  /* 34 */ { kind: 'assign', file, line: 124, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 35 */ { kind: 'assign', file, line: 125, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 36 */ { kind: 'if', file, line: 129, column: 8, text: 'peer in config.outside' },
+  /* 37 */ { kind: 'assign', file, line: 130, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 38 */ { kind: 'where', file, line: 131, column: 51, text: 'other in rings' },
+  /* 39 */ { kind: 'if', file, line: 133, column: 15, text: 'bootsAlone' },
+  /* 40 */ { kind: 'assign', file, line: 134, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 41 */ { kind: 'if', file, line: 137, column: 15, text: 'bootsTogether' },
+  /* 42 */ { kind: 'assign', file, line: 138, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 43 */ { kind: 'assign', file, line: 139, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 44 */ { kind: 'assign', file, line: 142, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 45 */ { kind: 'assign', file, line: 146, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 46 */ { kind: 'assign', file, line: 147, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 47 */ { kind: 'assign', file, line: 148, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 48 */ { kind: 'if', file, line: 149, column: 8, text: 'peer in keys(switched)' },
+  /* 49 */ { kind: 'if', file, line: 150, column: 8, text: 'peer in keys(rings)' },
+  /* 50 */ { kind: 'when', file, line: 154, column: 10, text: 'side subset keys(rings) and side subset peersOf(min(side)) and side != peersOf(min(side))', reason: 'these nodes share no ring with others' },
+  /* 51 */ { kind: 'assign', file, line: 160, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 52 */ { kind: 'assign', file, line: 162, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 53 */ { kind: 'assign', file, line: 163, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 54 */ { kind: 'assign', file, line: 166, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 55 */ { kind: 'assign', file, line: 167, column: 5, text: 'overhears := true', field: 'overhears' },
+  /* 56 */ { kind: 'if', file, line: 170, column: 8, text: 'node in keys(rings)' },
+  /* 57 */ { kind: 'assign', file, line: 173, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 58 */ { kind: 'assign', file, line: 174, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 59 */ { kind: 'when', file, line: 176, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 60 */ { kind: 'when', file, line: 180, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 61 */ { kind: 'assign', file, line: 183, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 62 */ { kind: 'assign', file, line: 184, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 63 */ { kind: 'assign', file, line: 185, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 64 */ { kind: 'assign', file, line: 186, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 65 */ { kind: 'assign', file, line: 187, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 66 */ { kind: 'when', file, line: 244, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 67 */ { kind: 'assign', file, line: 245, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 68 */ { kind: 'when', file, line: 247, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 69 */ { kind: 'if', file, line: 253, column: 8, text: 'words != []' },
+  /* 70 */ { kind: 'assign', file, line: 254, column: 5, text: 'carried := carried - view', field: 'carried' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -1035,7 +1064,18 @@ export const Room: Machine<RoomConfig, RoomState, {
     | KillAll
     | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn | LoseToken,
-  messages: Here | Renew | Switch | Ready | Carry | KillDaemon | Switched | Formed | Welcome | Synced | Ordered,
+  messages: Here
+    | Renew
+    | Switch
+    | Ready
+    | Carry
+    | CarryOffer
+    | KillDaemon
+    | Switched
+    | Formed
+    | Ordered
+    | Welcome
+    | Synced,
 }> = {
   kind: 'machine',
   name: 'Room',
@@ -1045,7 +1085,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   phases: [],
   state: rulesOfRoom.state,
   timers: [],
-  receives: [HereShape, RenewShape, SwitchShape, ReadyShape, CarryShape],
+  receives: [HereShape, RenewShape, SwitchShape, ReadyShape, CarryShape, CarryOfferShape],
   hears: [
     GoneShape,
     PartShape,
@@ -1060,7 +1100,7 @@ export const Room: Machine<RoomConfig, RoomState, {
     KillAllShape,
     UnplugShape,
   ],
-  sends: [KillDaemonShape, SwitchedShape, FormedShape, WelcomeShape, SyncedShape, OrderedShape],
+  sends: [KillDaemonShape, SwitchedShape, FormedShape, OrderedShape, WelcomeShape, SyncedShape],
   emits: [PoweredOffShape, ContactLostShape, PoweredOnShape, LoseTokenShape],
   sites: sitesOfRoom,
   rules: rulesOfRoom,
@@ -1077,6 +1117,8 @@ export interface RoomPortConfig {
   readonly all: number
   /** The number of nodes, if it follows from neither of these. */
   readonly nodes: number
+  /** It is false in a model that breaks an assumption of the second guarantee. */
+  readonly owesChanges: boolean
   /** A ring with this node has quorum whatever its size. */
   readonly tieBreaker: NodeId | null
   /** Otherwise the daemon waits for `JoinRing`. */
@@ -1104,6 +1146,8 @@ export interface RoomPortState {
   readonly ringVerdict: QuorumChanged | null
   readonly isRevoted: boolean
   readonly fenceCalls: SortedSet<NodeId>
+  /** Within a step: a `Claimed` whose offer follows. */
+  readonly heldClaim: ControllerMessage | null
   readonly armed: SortedSet<Named>
 }
 
@@ -1129,6 +1173,7 @@ function freshOfRoomPort({ self }: RoomPortGiven): RoomPortState {
     ringVerdict: null,
     isRevoted: false,
     fenceCalls: emptySet<NodeId>(),
+    heldClaim: null,
     armed: emptySet(),
   }
 }
@@ -1142,6 +1187,7 @@ function copyOfRoomPort(state: RoomPortState): Open<RoomPortState> {
     ringVerdict: state.ringVerdict,
     isRevoted: state.isRevoted,
     fenceCalls: state.fenceCalls,
+    heldClaim: state.heldClaim,
     armed: state.armed,
   }
 }
@@ -1174,7 +1220,7 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
 
 function onStart(x: RoomPortWork): void {
   const { config } = x
-  if (x.asked(5, config.joinsAtStart)) {
+  if (x.asked(7, config.joinsAtStart)) {
     x.send(Here$({ kind: 'Here' }), config.room)
   }
 }
@@ -1191,33 +1237,33 @@ function onRenewRing(x: RoomPortWork): void {
 
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
-  state.welcomed = x.wrote(6, true)
+  state.welcomed = x.wrote(8, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
-  if (x.asked(7, !config.general)) {
-    x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
+  if (x.asked(9, !config.general)) {
+    carryOfRoomPort(x, msg)
   }
 }
 
 function onMulticast(x: RoomPortWork, { payload }: Multicast): void {
   const { config } = x
-  if (!x.asked(8, payload.kind === 'GroupMcast')) return x.refuse(8) // it is no message of a controller
+  if (!x.asked(10, payload.kind === 'GroupMcast')) return x.refuse(10) // it is no message of a controller
   if (payload.kind === 'GroupMcast') {
     const { body: body2 } = payload
-    if (!x.asked(9, config.general)) return x.refuse(9) // it is no message of a controller
+    if (!x.asked(11, config.general)) return x.refuse(11) // it is no message of a controller
     for (const msg of read(body2).items) {
-      x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
+      carryOfRoomPort(x, msg)
     }
   } else {}
 }
 
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
-  if (!x.asked(10, state.welcomed)) return x.refuse(10) // the input is for an earlier incarnation
-  if (x.asked(11, transitional)) {
+  if (!x.asked(12, state.welcomed)) return x.refuse(12) // the input is for an earlier incarnation
+  if (x.asked(13, transitional)) {
     x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
   }
   for (const said of words.items) {
@@ -1227,22 +1273,22 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
 
 function onFormed(x: RoomPortWork, { ring, members, along }: Formed): void {
   const { config, self, state } = x
-  if (!x.asked(12, state.welcomed)) return x.refuse(12) // the input is for an earlier incarnation
+  if (!x.asked(14, state.welcomed)) return x.refuse(14) // the input is for an earlier incarnation
   x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: union(along, setOf<NodeId>([self])) }))
-  state.current = x.wrote(13, ring)
-  state.ringVerdict = x.wrote(14, null)
+  state.current = x.wrote(15, ring)
+  state.ringVerdict = x.wrote(16, null)
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   x.send(Ready$({ kind: 'Ready', ring }), config.room)
-  if (x.asked(15, ring.seq === 1)) {
-    x.emit(ChangesOwed$({ kind: 'ChangesOwed', now: true }))
+  if (x.asked(17, ring.seq === 1)) {
+    x.emit(ChangesOwed$({ kind: 'ChangesOwed', now: config.owesChanges }))
   }
 }
 
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
-  if (!x.asked(16, state.welcomed)) return x.refuse(16) // the input is for an earlier incarnation
+  if (!x.asked(18, state.welcomed)) return x.refuse(18) // the input is for an earlier incarnation
   const votes = size(members)
-  state.complete = x.wrote(17, state.complete || votes >= config.all)
+  state.complete = x.wrote(19, state.complete || votes >= config.all)
   const enough = state.complete && (votes >= config.quorum || members.items.some(n => n === config.tieBreaker))
   announce(
     x,
@@ -1252,7 +1298,7 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
       members,
       total: votes,
       quorum: config.quorum,
-      expected: int(int(2 * config.quorum, '370:19') - 1, '370:19'),
+      expected: int(int(2 * config.quorum, '388:19') - 1, '388:19'),
     }),
   )
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
@@ -1260,7 +1306,7 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
 
 function onRevote(x: RoomPortWork): void {
   const { state } = x
-  state.isRevoted = x.wrote(18, !state.isRevoted)
+  state.isRevoted = x.wrote(20, !state.isRevoted)
   const it = state.ringVerdict
   if (it !== null) {
     announce(x, alter(it, { quorate: !it.quorate }))
@@ -1269,7 +1315,7 @@ function onRevote(x: RoomPortWork): void {
 
 function onQueryTopology(x: RoomPortWork, { node }: QueryTopology): void {
   const { config } = x
-  if (x.asked(19, config.general)) {
+  if (x.asked(21, config.general)) {
     x.arm(surveys(node), 1000)
   } else {
     x.emit(TopologyResult$({ kind: 'Surveyed', node, topology: config.topology }))
@@ -1283,11 +1329,11 @@ function onSurveys(x: RoomPortWork, { node }: Surveys): void {
 
 function onFailCall(x: RoomPortWork, { acts }: FailCall): void {
   const { state } = x
-  if (!x.asked(20, size(state.fenceCalls) !== 0)) return x.refuse(20) // no call is in flight
-  const node = min(state.fenceCalls, '406:16')
-  state.fenceCalls = x.wrote(21, without(state.fenceCalls, setOf<NodeId>([node])))
+  if (!x.asked(22, size(state.fenceCalls) !== 0)) return x.refuse(22) // no call is in flight
+  const node = min(state.fenceCalls, '424:16')
+  state.fenceCalls = x.wrote(23, without(state.fenceCalls, setOf<NodeId>([node])))
   x.cancel(tells(node))
-  if (x.asked(22, !acts)) {
+  if (x.asked(24, !acts)) {
     x.cancel(switches(node))
   }
   x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: false, inconclusive: false }))
@@ -1295,16 +1341,16 @@ function onFailCall(x: RoomPortWork, { acts }: FailCall): void {
 
 function onCallFenceAgent(x: RoomPortWork, { device, node, action }: CallFenceAgent): void {
   const { config, self, state } = x
-  if (x.asked(23, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
-    if (x.asked(24, config.general)) {
-      state.fenceCalls = x.wrote(25, union(state.fenceCalls, setOf<NodeId>([node])))
+  if (x.asked(25, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
+    if (x.asked(26, config.general)) {
+      state.fenceCalls = x.wrote(27, union(state.fenceCalls, setOf<NodeId>([node])))
     }
-    if (x.asked(26, config.lagging)) {
+    if (x.asked(28, config.lagging)) {
       x.arm(switches(node), 1000)
     } else {
       x.send(Switch$({ kind: 'Switch', node }), config.room)
     }
-  } else if (x.asked(27, device === 'switch' && action === 'on' && config.unfences)) {
+  } else if (x.asked(29, device === 'switch' && action === 'on' && config.unfences)) {
     x.arm(tells(node), 1000)
   } else {
     x.emit(FenceAgentResult$({
@@ -1324,9 +1370,9 @@ function onSwitches(x: RoomPortWork, { node }: Switches): void {
 
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
-  if (!x.asked(28, state.welcomed)) return x.refuse(28) // the input is for an earlier incarnation
-  if (!x.asked(29, has(state.fenceCalls, node) || !config.general)) return x.refuse(29) // the call has failed
-  if (x.asked(30, config.slow)) {
+  if (!x.asked(30, state.welcomed)) return x.refuse(30) // the input is for an earlier incarnation
+  if (!x.asked(31, has(state.fenceCalls, node) || !config.general)) return x.refuse(31) // the call has failed
+  if (x.asked(32, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
     succeed(x, node)
@@ -1343,7 +1389,7 @@ function onKillDaemon(x: RoomPortWork): void {
 
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
-  if (x.asked(31, state.welcomed)) {
+  if (x.asked(33, state.welcomed)) {
     x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([self]) }))
   }
   end(x)
@@ -1353,12 +1399,25 @@ function onReadyToExit(x: RoomPortWork): void {
   end(x)
 }
 
+function carryOfRoomPort(x: RoomPortWork, msg: ControllerMessage): void {
+  const { config, state } = x
+  const claim = state.heldClaim
+  if (claim !== null) {
+    x.send(CarryOffer$({ kind: 'CarryOffer', claim, offer: msg }), config.room)
+  } else {
+    if (x.asked(0, msg.kind !== 'Claimed')) {
+      x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
+    }
+  }
+  state.heldClaim = x.wrote(1, msg.kind === 'Claimed' ? msg : null)
+}
+
 function announce(x: RoomPortWork, now: QuorumChanged): void {
   const { config, state } = x
-  if (x.asked(0, config.general)) {
-    state.ringVerdict = x.wrote(1, now)
+  if (x.asked(2, config.general)) {
+    state.ringVerdict = x.wrote(3, now)
   }
-  if (x.asked(2, now.quorate && state.isRevoted)) {
+  if (x.asked(4, now.quorate && state.isRevoted)) {
     x.emit(ChangesOwed$({ kind: 'ChangesOwed', now: false }))
   }
   x.emit(VotesCounted$({
@@ -1371,8 +1430,8 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
       tieBreaker: Off$({ kind: 'Off' }),
       listed: config.nodes > 0
         ? config.nodes
-        : Math.max(config.all, int(int(2 * config.quorum, '389:76') - 1, '389:76')),
-      fewest: config.tieBreaker === null ? config.quorum : int(config.quorum - 1, '390:70'),
+        : Math.max(config.all, int(int(2 * config.quorum, '407:76') - 1, '407:76')),
+      fewest: config.tieBreaker === null ? config.quorum : int(config.quorum - 1, '408:70'),
     }),
   }))
   x.emit(QuorumChanged$({
@@ -1387,13 +1446,13 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
 
 function succeed(x: RoomPortWork, node: NodeId): void {
   const { state } = x
-  state.fenceCalls = x.wrote(3, without(state.fenceCalls, setOf<NodeId>([node])))
+  state.fenceCalls = x.wrote(5, without(state.fenceCalls, setOf<NodeId>([node])))
   x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
 function end(x: RoomPortWork): void {
   const { state } = x
-  if (!x.asked(4, state.welcomed)) return // the input is for an earlier incarnation
+  if (!x.asked(6, state.welcomed)) return // the input is for an earlier incarnation
   x.emit(DaemonExited$({ kind: 'Dark' }))
 }
 
@@ -1403,6 +1462,7 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     { name: 'quorum', shape: { kind: 'int' }, optional: false },
     { name: 'all', shape: { kind: 'int' }, optional: true },
     { name: 'nodes', shape: { kind: 'int' }, optional: true },
+    { name: 'owesChanges', shape: { kind: 'bool' }, optional: true },
     { name: 'tieBreaker', shape: { kind: 'option', of: { kind: 'node' } }, optional: true },
     { name: 'joinsAtStart', shape: { kind: 'bool' }, optional: true },
     { name: 'slow', shape: { kind: 'bool' }, optional: true },
@@ -1415,6 +1475,7 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
   defaults: {
     all: () => 0,
     nodes: () => 0,
+    owesChanges: () => true,
     tieBreaker: () => null,
     joinsAtStart: () => true,
     slow: () => false,
@@ -1428,38 +1489,40 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 380, column: 8, text: 'config.general' },
-  /* 1 */ { kind: 'assign', file, line: 380, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
-  /* 2 */ { kind: 'if', file, line: 381, column: 8, text: 'now.quorate and isRevoted' },
-  /* 3 */ { kind: 'assign', file, line: 434, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 4 */ { kind: 'when', file, line: 445, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 5 */ { kind: 'if', file, line: 330, column: 8, text: 'config.joinsAtStart' },
-  /* 6 */ { kind: 'assign', file, line: 335, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 7 */ { kind: 'if', file, line: 339, column: 8, text: 'not config.general' },
-  /* 8 */ { kind: 'when', file, line: 342, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
-  /* 9 */ { kind: 'when', file, line: 342, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
-  /* 10 */ { kind: 'when', file, line: 346, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 11 */ { kind: 'if', file, line: 347, column: 8, text: 'transitional' },
-  /* 12 */ { kind: 'when', file, line: 351, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 13 */ { kind: 'assign', file, line: 353, column: 5, text: 'current := ring', field: 'current' },
-  /* 14 */ { kind: 'assign', file, line: 354, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
-  /* 15 */ { kind: 'if', file, line: 357, column: 8, text: 'ring.seq == 1' },
-  /* 16 */ { kind: 'when', file, line: 360, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 17 */ { kind: 'assign', file, line: 362, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 18 */ { kind: 'assign', file, line: 376, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
-  /* 19 */ { kind: 'if', file, line: 397, column: 8, text: 'config.general' },
-  /* 20 */ { kind: 'when', file, line: 405, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
-  /* 21 */ { kind: 'assign', file, line: 407, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 22 */ { kind: 'if', file, line: 409, column: 8, text: 'not acts' },
-  /* 23 */ { kind: 'if', file, line: 413, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 24 */ { kind: 'if', file, line: 414, column: 10, text: 'config.general' },
-  /* 25 */ { kind: 'assign', file, line: 414, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
-  /* 26 */ { kind: 'if', file, line: 415, column: 10, text: 'config.lagging' },
-  /* 27 */ { kind: 'if', file, line: 416, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 28 */ { kind: 'when', file, line: 428, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 29 */ { kind: 'when', file, line: 429, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
-  /* 30 */ { kind: 'if', file, line: 430, column: 8, text: 'config.slow' },
-  /* 31 */ { kind: 'if', file, line: 440, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'if', file, line: 358, column: 15, text: 'not msg is Claimed(_, _)' },
+  /* 1 */ { kind: 'assign', file, line: 361, column: 5, text: 'heldClaim := if msg is Claimed(_, _) then Some(msg) else None', field: 'heldClaim' },
+  /* 2 */ { kind: 'if', file, line: 398, column: 8, text: 'config.general' },
+  /* 3 */ { kind: 'assign', file, line: 398, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
+  /* 4 */ { kind: 'if', file, line: 399, column: 8, text: 'now.quorate and isRevoted' },
+  /* 5 */ { kind: 'assign', file, line: 452, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 6 */ { kind: 'when', file, line: 463, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 7 */ { kind: 'if', file, line: 340, column: 8, text: 'config.joinsAtStart' },
+  /* 8 */ { kind: 'assign', file, line: 345, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 9 */ { kind: 'if', file, line: 349, column: 8, text: 'not config.general' },
+  /* 10 */ { kind: 'when', file, line: 352, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
+  /* 11 */ { kind: 'when', file, line: 352, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
+  /* 12 */ { kind: 'when', file, line: 364, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 13 */ { kind: 'if', file, line: 365, column: 8, text: 'transitional' },
+  /* 14 */ { kind: 'when', file, line: 369, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 15 */ { kind: 'assign', file, line: 371, column: 5, text: 'current := ring', field: 'current' },
+  /* 16 */ { kind: 'assign', file, line: 372, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
+  /* 17 */ { kind: 'if', file, line: 375, column: 8, text: 'ring.seq == 1' },
+  /* 18 */ { kind: 'when', file, line: 378, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 19 */ { kind: 'assign', file, line: 380, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 20 */ { kind: 'assign', file, line: 394, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
+  /* 21 */ { kind: 'if', file, line: 415, column: 8, text: 'config.general' },
+  /* 22 */ { kind: 'when', file, line: 423, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
+  /* 23 */ { kind: 'assign', file, line: 425, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 24 */ { kind: 'if', file, line: 427, column: 8, text: 'not acts' },
+  /* 25 */ { kind: 'if', file, line: 431, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 26 */ { kind: 'if', file, line: 432, column: 10, text: 'config.general' },
+  /* 27 */ { kind: 'assign', file, line: 432, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
+  /* 28 */ { kind: 'if', file, line: 433, column: 10, text: 'config.lagging' },
+  /* 29 */ { kind: 'if', file, line: 434, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 30 */ { kind: 'when', file, line: 446, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 31 */ { kind: 'when', file, line: 447, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
+  /* 32 */ { kind: 'if', file, line: 448, column: 8, text: 'config.slow' },
+  /* 33 */ { kind: 'if', file, line: 458, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1470,6 +1533,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
     { name: 'ringVerdict', shape: { kind: 'option', of: QuorumChangedShape }, durable: false },
     { name: 'isRevoted', shape: { kind: 'bool' }, durable: false },
     { name: 'fenceCalls', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'heldClaim', shape: { kind: 'option', of: ControllerMessageShape }, durable: false },
   ],
   fresh: freshOfRoomPort,
   react: reactOfRoomPort,
@@ -1500,7 +1564,18 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | SyncDone
     | TopologyResult
     | ContactLost,
-  messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Renew | Carry | Ready | Switch,
+  messages: Welcome
+    | Ordered
+    | Formed
+    | Synced
+    | Switched
+    | KillDaemon
+    | CarryOffer
+    | Carry
+    | Here
+    | Renew
+    | Ready
+    | Switch,
 }> = {
   kind: 'machine',
   name: 'RoomPort',
@@ -1527,7 +1602,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     KillShape,
     ReadyToExitShape,
   ],
-  sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
+  sends: [CarryOfferShape, CarryShape, HereShape, RenewShape, ReadyShape, SwitchShape],
   emits: [
     ChangesOwedShape,
     VotesCountedShape,

@@ -50,12 +50,9 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
  * A primary that loses its replication link suspends its writes, and calls the handler. The handler waits until the peer either answers
  * as a member or has been fenced, and then bans the promoted role from the peer. Writes resume once the cluster has acknowledged that
  * ban. A node that is promoted without a link calls the handler in the same way. The models check that no copy is promoted that lacks an
- * acknowledged write (`current`). They assume:
- *
- * - The handler does not give up. The real one bans an unreachable peer after its timeout, without proof of fencing (`DrbdImpatient`).
- * - The ring does not break in the moment between the peer's answer and the acknowledgement of the ban (`DrbdSplitDuringBan`).
- * Pacemaker has this window too, as the live scenario `ban_lost_with_race` shows.
- * - A node of a pair does not become quorate alone after a boot, which `wait_for_all` ensures (`DrbdWithoutWaitForAll`).
+ * acknowledged write (`current`). A ban waits until the other node of a pair is a member or is down (see `cluster/authority`).
+ * So that also holds where Pacemaker has a window: if the handler gives up waiting for the fencing, if the ring breaks during the ban,
+ * and if a node is quorate alone after a boot.
  */
 
 const file = 'spec/cluster/models/drbd.mu'
@@ -92,7 +89,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
     kind: 'Attribute',
     name: '#uname',
     test: 'Unequal',
-    than: value(itemAt(given3.cib.nodes, host, '42:17').name, null, null),
+    than: value(itemAt(given3.cib.nodes, host, '39:17').name, null, null),
     as: 'Text',
   })
   const ban2 = Location$({
@@ -107,7 +104,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
   given3 = alter(given3, {
     cib: alter(given3.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: ban2 })) }),
   })
-  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '55:19').name })
+  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '52:19').name })
   return given3
 }
 
@@ -255,7 +252,7 @@ function ban(x: FencePeerHandlerWork): void {
       id: banId,
       change: Whole$({
         kind: 'Whole',
-        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '120:67')),
+        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '117:67')),
         changed: emptySet<string>(),
       }),
     }))
@@ -273,27 +270,27 @@ const settingsOfFencePeerHandler: Settings<FencePeerHandlerConfig> = {
 }
 
 const sitesOfFencePeerHandler: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
-  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'become Pinging', field: 'phase' },
-  /* 2 */ { kind: 'when', file, line: 114, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
-  /* 3 */ { kind: 'assign', file, line: 115, column: 5, text: 'become BanningLostNode', field: 'phase' },
-  /* 4 */ { kind: 'when', file, line: 119, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
-  /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
-  /* 6 */ { kind: 'assign', file, line: 77, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
-  /* 7 */ { kind: 'assign', file, line: 79, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
-  /* 8 */ { kind: 'assign', file, line: 80, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
-  /* 9 */ { kind: 'assign', file, line: 82, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
-  /* 10 */ { kind: 'assign', file, line: 86, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
-  /* 11 */ { kind: 'assign', file, line: 89, column: 20, text: 'primary := false', field: 'primary' },
-  /* 12 */ { kind: 'assign', file, line: 91, column: 5, text: 'connected := false', field: 'connected' },
-  /* 13 */ { kind: 'if', file, line: 102, column: 8, text: 'id == pingId and done and peerIsMember' },
-  /* 14 */ { kind: 'assign', file, line: 103, column: 7, text: 'become BanningMember', field: 'phase' },
-  /* 15 */ { kind: 'if', file, line: 105, column: 15, text: 'id == banId and done' },
-  /* 16 */ { kind: 'assign', file, line: 106, column: 7, text: 'become Done', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 107, column: 10, text: 'primary' },
-  /* 18 */ { kind: 'if', file, line: 108, column: 15, text: 'id in { pingId, banId }' },
-  /* 19 */ { kind: 'assign', file, line: 109, column: 7, text: 'become Waiting', field: 'phase' },
-  /* 20 */ { kind: 'if', file, line: 110, column: 10, text: 'id == pingId' },
+  /* 0 */ { kind: 'when', file, line: 94, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
+  /* 1 */ { kind: 'assign', file, line: 95, column: 5, text: 'become Pinging', field: 'phase' },
+  /* 2 */ { kind: 'when', file, line: 111, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
+  /* 3 */ { kind: 'assign', file, line: 112, column: 5, text: 'become BanningLostNode', field: 'phase' },
+  /* 4 */ { kind: 'when', file, line: 116, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
+  /* 5 */ { kind: 'assign', file, line: 73, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
+  /* 6 */ { kind: 'assign', file, line: 74, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
+  /* 7 */ { kind: 'assign', file, line: 76, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 8 */ { kind: 'assign', file, line: 77, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 9 */ { kind: 'assign', file, line: 79, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
+  /* 10 */ { kind: 'assign', file, line: 83, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
+  /* 11 */ { kind: 'assign', file, line: 86, column: 20, text: 'primary := false', field: 'primary' },
+  /* 12 */ { kind: 'assign', file, line: 88, column: 5, text: 'connected := false', field: 'connected' },
+  /* 13 */ { kind: 'if', file, line: 99, column: 8, text: 'id == pingId and done and peerIsMember' },
+  /* 14 */ { kind: 'assign', file, line: 100, column: 7, text: 'become BanningMember', field: 'phase' },
+  /* 15 */ { kind: 'if', file, line: 102, column: 15, text: 'id == banId and done' },
+  /* 16 */ { kind: 'assign', file, line: 103, column: 7, text: 'become Done', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 104, column: 10, text: 'primary' },
+  /* 18 */ { kind: 'if', file, line: 105, column: 15, text: 'id in { pingId, banId }' },
+  /* 19 */ { kind: 'assign', file, line: 106, column: 7, text: 'become Waiting', field: 'phase' },
+  /* 20 */ { kind: 'if', file, line: 107, column: 10, text: 'id == pingId' },
 ]
 
 const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerState> = {
@@ -397,9 +394,9 @@ const settingsOfNoOutdatedPrimary: Settings<NoOutdatedPrimaryConfig> = {
 }
 
 const sitesOfNoOutdatedPrimary: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 130, column: 21, text: 'writers subset { node }' },
-  /* 1 */ { kind: 'assign', file, line: 131, column: 5, text: 'writers := { node }', field: 'writers' },
-  /* 2 */ { kind: 'assert', file, line: 133, column: 48, text: 'not role.promoted or writers subset { node }' },
+  /* 0 */ { kind: 'assert', file, line: 127, column: 21, text: 'writers subset { node }' },
+  /* 1 */ { kind: 'assign', file, line: 128, column: 5, text: 'writers := { node }', field: 'writers' },
+  /* 2 */ { kind: 'assert', file, line: 130, column: 48, text: 'not role.promoted or writers subset { node }' },
 ]
 
 const rulesOfNoOutdatedPrimary: Rules<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {

@@ -9,6 +9,7 @@ import {
   dropKeys,
   emptyMap,
   emptySet,
+  get,
   given,
   has,
   indices,
@@ -126,6 +127,7 @@ const { int, itemAt, min, nested, replaceAt, valueAt } = partialOps(file)
 export type Overhaul =
   | 'Renamed'
   | 'Replaced'
+  | 'ThirdReplaced'
   | 'Misnamed'
   | 'Rekeyed'
   | 'ForeignFolder'
@@ -166,6 +168,7 @@ export const OverhaulShape: EnumShape = {
   cases: [
     { name: 'Renamed', fields: [] },
     { name: 'Replaced', fields: [] },
+    { name: 'ThirdReplaced', fields: [] },
     { name: 'Misnamed', fields: [] },
     { name: 'Rekeyed', fields: [] },
     { name: 'ForeignFolder', fields: [] },
@@ -286,26 +289,26 @@ export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: s
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
-    if (!among<string>(itemAt(names, h, '69:8'), 'a', 'b')) {
+    if (!among<string>(itemAt(names, h, '70:8'), 'a', 'b')) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          alter(itemAt(cib.nodes, h, '70:7'), {
+          alter(itemAt(cib.nodes, h, '71:7'), {
             permanent: replaceAt(
-              itemAt(cib.nodes, h, '70:7').permanent,
+              itemAt(cib.nodes, h, '71:7').permanent,
               0,
-              alter(itemAt(itemAt(cib.nodes, h, '70:7').permanent, 0, '70:7'), {
+              alter(itemAt(itemAt(cib.nodes, h, '71:7').permanent, 0, '71:7'), {
                 values: put(
-                  itemAt(itemAt(cib.nodes, h, '70:7').permanent, 0, '70:7').values,
+                  itemAt(itemAt(cib.nodes, h, '71:7').permanent, 0, '71:7').values,
                   'liked',
                   alter(value('', null, null), { score: 9 }),
                 ),
               }),
-              '70:7',
+              '71:7',
             ),
           }),
-          '70:7',
+          '71:7',
         ),
       })
     }
@@ -351,7 +354,7 @@ export function exported(export2: Export): Cluster {
       if (export2 === 'InMaintenance') return withOption(exported('Current'), 'maintenance-mode', true)
       return cibWith('shop', List.of<string>('a', 'b'), mapOf<NodeId, number>([[1, 0], [2, 1]]))
     },
-    '90:1',
+    '91:1',
   )
 }
 
@@ -412,7 +415,7 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '126:18'),
+    name: valueAt(machines, self, '127:18'),
     listed: machines,
     version: 0,
     key: 'key',
@@ -476,7 +479,7 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
 
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
-  state.planned = x.wrote(19, overhaul)
+  state.planned = x.wrote(22, overhaul)
 }
 
 function onStart(x: InstallationWork): void {
@@ -486,33 +489,33 @@ function onStart(x: InstallationWork): void {
   if (overhaul !== null) {
     carryOut(x, overhaul)
   } else {}
-  state.planned = x.wrote(20, null)
+  state.planned = x.wrote(23, null)
   x.emit(MachineBooted$({ kind: 'MachineBooted', name: state.name, formerly }))
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.disk }))
   const home = state.diskHome
   if (home !== null) {
     x.emit(HomeLoaded$({ kind: 'HomeLoaded', home }))
   } else {}
-  if (x.asked(21, size(state.diskNames) !== 0)) {
+  if (x.asked(24, size(state.diskNames) !== 0)) {
     x.emit(KeptNamesLoaded$({ kind: 'KeptNamesLoaded', kept: state.diskNames }))
   }
 }
 
 function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   const { config, state } = x
-  if (x.asked(22, !config.full)) {
-    state.disk = x.wrote(23, stored)
+  if (x.asked(25, !config.full)) {
+    state.disk = x.wrote(26, stored)
   }
 }
 
 function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
   const { state } = x
-  state.diskHome = x.wrote(24, home)
+  state.diskHome = x.wrote(27, home)
 }
 
 function onSaveKeptNames(x: InstallationWork, { kept }: SaveKeptNames): void {
   const { state } = x
-  state.diskNames = x.wrote(25, kept)
+  state.diskNames = x.wrote(28, kept)
 }
 
 function onFirstCib(x: InstallationWork): void {
@@ -526,10 +529,10 @@ function onSynchronized(x: InstallationWork): void {
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
-    26,
+    29,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(27, int(state.version + 1, '203:16'))
+  state.version = x.wrote(30, int(state.version + 1, '208:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -540,7 +543,7 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
 
 function onListStoredName(x: InstallationWork): void {
   const { state } = x
-  state.listed = x.wrote(28, put(state.listed, 3, 'y'))
+  state.listed = x.wrote(31, put(state.listed, 3, 'y'))
   describe(x)
 }
 
@@ -559,9 +562,9 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
 
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
-  state.view = x.wrote(29, members)
-  state.silent = x.wrote(30, members)
-  state.targets = x.wrote(31, emptyMap<NodeId, string>())
+  state.view = x.wrote(32, members)
+  state.silent = x.wrote(33, members)
+  state.targets = x.wrote(34, emptyMap<NodeId, string>())
   x.cancel(fences)
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
@@ -577,10 +580,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(32, Math.max(state.highest, int(seq + 1, '229:33')))
-    state.silent = x.wrote(33, without(state.silent, setOf<NodeId>([from2])))
-    if (!x.asked(34, size(state.silent) === 0)) return x.refuse(34) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '232:30'), seq: state.highest })
+    state.highest = x.wrote(35, Math.max(state.highest, int(seq + 1, '234:33')))
+    state.silent = x.wrote(36, without(state.silent, setOf<NodeId>([from2])))
+    if (!x.asked(37, size(state.silent) === 0)) return x.refuse(37) // some members have not proposed a number yet
+    const ring = Ring$({ rep: min(state.view, '237:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -596,8 +599,8 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
 
 function onRunAgent(x: InstallationWork, { job }: RunAgent): void {
   const { state } = x
-  if (x.asked(35, job.task !== taskMonitor)) {
-    state.active = x.wrote(36, job.task === taskStart)
+  if (x.asked(38, job.task !== taskMonitor)) {
+    state.active = x.wrote(39, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
   }
   x.emit(AgentExited$({
@@ -614,7 +617,7 @@ function onRunAgent(x: InstallationWork, { job }: RunAgent): void {
 
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.targets = x.wrote(37, put(state.targets, node, request.name))
+  state.targets = x.wrote(40, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
@@ -624,7 +627,7 @@ function onFences(x: InstallationWork): void {
     x.emit(MachineFenced$({ kind: 'MachineFenced', name: target, node }))
     x.emit(FencingOver$({ kind: 'FencingOver', node, action: 'reboot', done: true, succeeded: emptySet<Call>() }))
   }
-  state.targets = x.wrote(38, emptyMap<NodeId, string>())
+  state.targets = x.wrote(41, emptyMap<NodeId, string>())
 }
 
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
@@ -634,28 +637,32 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
     state.listed = x.wrote(2, put(state.listed, self, state.name))
     state.version = x.wrote(3, 1)
   }
-  if (x.asked(4, overhaul === 'Misnamed')) {
-    state.listed = x.wrote(5, merge(state.listed, mapOf<NodeId, string>([[1, state.name], [self, 'a']])))
+  if (x.asked(4, overhaul === 'ThirdReplaced')) {
+    state.listed = x.wrote(5, put(state.listed, 3, 'z'))
+    state.version = x.wrote(6, 1)
   }
-  if (x.asked(6, overhaul === 'EarlierFolder')) {
-    state.diskHome = x.wrote(7, null)
+  if (x.asked(7, overhaul === 'Misnamed')) {
+    state.listed = x.wrote(8, merge(state.listed, mapOf<NodeId, string>([[1, state.name], [self, 'a']])))
   }
-  if (x.asked(8, overhaul === 'Rekeyed')) {
-    state.key = x.wrote(9, 'new key')
+  if (x.asked(9, overhaul === 'EarlierFolder')) {
+    state.diskHome = x.wrote(10, null)
   }
-  if (x.asked(10, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(11, int(state.highest + 2, '165:18'))
-    state.disk = x.wrote(12, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
+  if (x.asked(11, overhaul === 'Rekeyed')) {
+    state.key = x.wrote(12, 'new key')
+  }
+  if (x.asked(13, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
+    state.highest = x.wrote(14, int(state.highest + 2, '170:18'))
+    state.disk = x.wrote(15, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
-      13,
+      16,
       overhaul === 'TwinFolder' ? shopHome : alter(shopHome, { keys: setOf<string>(['other key']) }),
     )
   }
-  if (x.asked(14, among<Overhaul>(overhaul, 'Replaced', 'DamagedFolder', 'EmptyFolder'))) {
-    state.disk = x.wrote(15, null)
-    state.diskHome = x.wrote(16, null)
-    state.diskNames = x.wrote(17, emptyMap<NodeId, string>())
-    state.damaged = x.wrote(18, overhaul === 'DamagedFolder')
+  if (x.asked(17, among<Overhaul>(overhaul, 'Replaced', 'DamagedFolder', 'EmptyFolder'))) {
+    state.disk = x.wrote(18, null)
+    state.diskHome = x.wrote(19, null)
+    state.diskNames = x.wrote(20, emptyMap<NodeId, string>())
+    state.damaged = x.wrote(21, overhaul === 'DamagedFolder')
   }
 }
 
@@ -675,7 +682,10 @@ function describe(x: InstallationWork): void {
     kind: 'Described',
     description: Description$({
       file: file2,
-      home: alter(shopHome, { keys: setOf<string>([state.key]) }),
+      home: alter(shopHome, {
+        keys: setOf<string>([state.key]),
+        nodes: get(state.listed, 3) === 'z' ? 'with z' : shopHome.nodes,
+      }),
       cluster,
       named: '',
       damaged: state.damaged,
@@ -702,45 +712,48 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 156, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 157, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 158, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 159, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 161, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 161, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 162, column: 8, text: 'overhaul == EarlierFolder' },
-  /* 7 */ { kind: 'assign', file, line: 162, column: 36, text: 'diskHome := None', field: 'diskHome' },
-  /* 8 */ { kind: 'if', file, line: 163, column: 8, text: 'overhaul == Rekeyed' },
-  /* 9 */ { kind: 'assign', file, line: 163, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 10 */ { kind: 'if', file, line: 164, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 11 */ { kind: 'assign', file, line: 165, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 166, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 13 */ { kind: 'assign', file, line: 167, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 14 */ { kind: 'if', file, line: 169, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
-  /* 15 */ { kind: 'assign', file, line: 170, column: 7, text: 'disk := None', field: 'disk' },
-  /* 16 */ { kind: 'assign', file, line: 171, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 17 */ { kind: 'assign', file, line: 172, column: 7, text: 'diskNames := {}', field: 'diskNames' },
-  /* 18 */ { kind: 'assign', file, line: 173, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 19 */ { kind: 'assign', file, line: 145, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 20 */ { kind: 'assign', file, line: 149, column: 5, text: 'planned := None', field: 'planned' },
-  /* 21 */ { kind: 'if', file, line: 153, column: 8, text: 'diskNames != {}' },
-  /* 22 */ { kind: 'if', file, line: 177, column: 8, text: 'not config.full' },
-  /* 23 */ { kind: 'assign', file, line: 177, column: 26, text: 'disk := Some(stored)', field: 'disk' },
-  /* 24 */ { kind: 'assign', file, line: 179, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 25 */ { kind: 'assign', file, line: 180, column: 28, text: 'diskNames := kept', field: 'diskNames' },
-  /* 26 */ { kind: 'assign', file, line: 202, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 27 */ { kind: 'assign', file, line: 203, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 28 */ { kind: 'assign', file, line: 208, column: 5, text: 'listed[3] := "y"', field: 'listed' },
-  /* 29 */ { kind: 'assign', file, line: 218, column: 5, text: 'view := members', field: 'view' },
-  /* 30 */ { kind: 'assign', file, line: 219, column: 5, text: 'silent := members', field: 'silent' },
-  /* 31 */ { kind: 'assign', file, line: 220, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 32 */ { kind: 'assign', file, line: 229, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 33 */ { kind: 'assign', file, line: 230, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 34 */ { kind: 'when', file, line: 231, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 35 */ { kind: 'if', file, line: 240, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 241, column: 7, text: 'active := job.task == taskStart', field: 'active' },
-  /* 37 */ { kind: 'assign', file, line: 254, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 38 */ { kind: 'assign', file, line: 262, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 157, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 158, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 159, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 160, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 162, column: 8, text: 'overhaul == ThirdReplaced' },
+  /* 5 */ { kind: 'assign', file, line: 163, column: 7, text: 'listed[3] := "z"', field: 'listed' },
+  /* 6 */ { kind: 'assign', file, line: 164, column: 7, text: 'version := 1', field: 'version' },
+  /* 7 */ { kind: 'if', file, line: 166, column: 8, text: 'overhaul == Misnamed' },
+  /* 8 */ { kind: 'assign', file, line: 166, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 9 */ { kind: 'if', file, line: 167, column: 8, text: 'overhaul == EarlierFolder' },
+  /* 10 */ { kind: 'assign', file, line: 167, column: 36, text: 'diskHome := None', field: 'diskHome' },
+  /* 11 */ { kind: 'if', file, line: 168, column: 8, text: 'overhaul == Rekeyed' },
+  /* 12 */ { kind: 'assign', file, line: 168, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 13 */ { kind: 'if', file, line: 169, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 14 */ { kind: 'assign', file, line: 170, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 15 */ { kind: 'assign', file, line: 171, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 16 */ { kind: 'assign', file, line: 172, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 17 */ { kind: 'if', file, line: 174, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
+  /* 18 */ { kind: 'assign', file, line: 175, column: 7, text: 'disk := None', field: 'disk' },
+  /* 19 */ { kind: 'assign', file, line: 176, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 20 */ { kind: 'assign', file, line: 177, column: 7, text: 'diskNames := {}', field: 'diskNames' },
+  /* 21 */ { kind: 'assign', file, line: 178, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 22 */ { kind: 'assign', file, line: 146, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 23 */ { kind: 'assign', file, line: 150, column: 5, text: 'planned := None', field: 'planned' },
+  /* 24 */ { kind: 'if', file, line: 154, column: 8, text: 'diskNames != {}' },
+  /* 25 */ { kind: 'if', file, line: 182, column: 8, text: 'not config.full' },
+  /* 26 */ { kind: 'assign', file, line: 182, column: 26, text: 'disk := Some(stored)', field: 'disk' },
+  /* 27 */ { kind: 'assign', file, line: 184, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 28 */ { kind: 'assign', file, line: 185, column: 28, text: 'diskNames := kept', field: 'diskNames' },
+  /* 29 */ { kind: 'assign', file, line: 207, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 30 */ { kind: 'assign', file, line: 208, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 31 */ { kind: 'assign', file, line: 213, column: 5, text: 'listed[3] := "y"', field: 'listed' },
+  /* 32 */ { kind: 'assign', file, line: 223, column: 5, text: 'view := members', field: 'view' },
+  /* 33 */ { kind: 'assign', file, line: 224, column: 5, text: 'silent := members', field: 'silent' },
+  /* 34 */ { kind: 'assign', file, line: 225, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 35 */ { kind: 'assign', file, line: 234, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 36 */ { kind: 'assign', file, line: 235, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 37 */ { kind: 'when', file, line: 236, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 38 */ { kind: 'if', file, line: 245, column: 8, text: 'job.task != taskMonitor' },
+  /* 39 */ { kind: 'assign', file, line: 246, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 40 */ { kind: 'assign', file, line: 259, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 41 */ { kind: 'assign', file, line: 267, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -931,8 +944,8 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '285:65')
-      : among<string>(name2, valueAt(machines, target, '285:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '290:65')
+      : among<string>(name2, valueAt(machines, target, '290:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
@@ -940,11 +953,11 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '290:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '295:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '291:25').name === valueAt(state.booted, node, '291:57') &&
+    itemAt(cluster.cib.nodes, host, '296:25').name === valueAt(state.booted, node, '296:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
@@ -961,16 +974,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 277, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 278, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 281, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 282, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 285, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 286, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 289, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 290, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 291, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 293, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 282, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 283, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 287, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 290, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 291, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 294, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 295, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 296, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 298, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -1051,9 +1064,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 298, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 299, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 300, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 303, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 304, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 305, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1120,7 +1133,7 @@ function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId)
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '425:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '450:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1131,7 +1144,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 425, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 450, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {

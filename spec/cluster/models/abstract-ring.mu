@@ -21,6 +21,8 @@ use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentRes
 type OrderedMessage as "Said" = { msg as "word": ControllerMessage, from: Node }
 
 message Carry(msg as "word": ControllerMessage)
+/// A `Claimed` has an effect only with its sender's `RevisionOffer`, so the two travel together.
+message CarryOffer(claim: ControllerMessage, offer: ControllerMessage)
 /// With `transitional`, the messages are delivered in the transitional configuration.
 message Ordered(words: list<OrderedMessage>, transitional: bool = false)
 /// `along`: the members that come from the receiver's ring, if the room tells them.
@@ -69,6 +71,7 @@ signal FailCall(acts: bool)
 fn isRound(msg: ControllerMessage): bool =
   msg is RevisionOffer(_, _, _, _)
     or msg is CommitOffer(_, _)
+    or msg is Claimed(_, _)
     or msg is RevisionStored(_, _)
     or msg is StatusReport(_, _, _)
     or msg is Applied(_, _)
@@ -251,14 +254,16 @@ machine Room {
     carried := carried - view
   }
 
-  on Carry(msg) from peer {
+  on Carry(msg) from peer { carry([msg], peer) }
+  on CarryOffer(claim, offer) from peer { carry([claim, offer], peer) }
+  routine carry(msgs: list<ControllerMessage>, peer: Node) {
     when peer in keys(rings) else "its daemon is being killed"
     if peer in unready {
-      carried[peer] := append(get(carried, peer) ?? [], msg)
+      carried[peer] := (get(carried, peer) ?? []) + msgs
       return
     }
     let view = peersOf(peer)
-    rounds[peer] := append(get(rounds, peer) ?? [], msg)
+    rounds[peer] := (get(rounds, peer) ?? []) + msgs
     var words: list<OrderedMessage> = []
     while due(view) != {} limit 100 {
       let senders = due(view)
@@ -284,7 +289,8 @@ machine Room {
   }
   fn due(view: set<Node>): set<Node> {
     let free = { n for n, queue in rounds & view where config.splitsRounds or not isRound(queue[0]) }
-    return if free == {} and view subset keys(rounds) then view else free
+    let claiming = { n for n, queue in rounds & view where queue[0] is Claimed(_, _) }
+    return if free != {} or not view subset keys(rounds) then free else if claiming != {} then claiming else view
   }
 }
 
@@ -297,6 +303,8 @@ machine RoomPort {
     all: int = 0
     /// The number of nodes, if it follows from neither of these.
     nodes: int = 0
+    /// It is false in a model that breaks an assumption of the second guarantee.
+    owesChanges: bool = true
     /// A ring with this node has quorum whatever its size.
     tieBreaker: Node? = None
     /// Otherwise the daemon waits for `JoinRing`.
@@ -321,6 +329,8 @@ machine RoomPort {
     ringVerdict: QuorumChanged? = None
     isRevoted: bool = false
     fenceCalls: set<Node> = {}
+    /// Within a step: a `Claimed` whose offer follows.
+    heldClaim: ControllerMessage? = None
   }
   timer surveys(node: Node) = 1s
   timer switches(node: Node) = 1s
@@ -336,11 +346,19 @@ machine RoomPort {
     emit Booted(boots)
   }
   on Announce(msg) {
-    if not config.general { send Carry(msg) to config.room }
+    if not config.general { carry(msg) }
   }
   on Multicast(payload) {
     when payload is GroupMcast(_, _, body, _) and config.general else "it is no message of a controller"
-    for msg in read(body) { send Carry(msg) to config.room }
+    for msg in read(body) { carry(msg) }
+  }
+  routine carry(msg: ControllerMessage) {
+    if heldClaim is Some(claim) {
+      send CarryOffer(claim, offer: msg) to config.room
+    } else if not msg is Claimed(_, _) {
+      send Carry(msg) to config.room
+    }
+    heldClaim := if msg is Claimed(_, _) then Some(msg) else None
   }
   on Ordered(words, transitional) {
     when welcomed else "the input is for an earlier incarnation"
@@ -354,7 +372,7 @@ machine RoomPort {
     ringVerdict := None
     emit Regular(ring, members: members)
     send Ready(ring) to config.room
-    if ring.seq == 1 { emit ChangesOwed(now: true) }
+    if ring.seq == 1 { emit ChangesOwed(now: config.owesChanges) }
   }
   on Synced(members) {
     when welcomed else "the input is for an earlier incarnation"

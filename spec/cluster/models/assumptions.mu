@@ -156,8 +156,8 @@ model UnlistedMachineRuns of RebuiltCluster {
   expect violated once
 }
 
-/// Both halves of a pair acknowledge a change, and one of these is only kept aside.
-model DisjointQuorums of PairChanges {
+/// With fencing switched off, both halves of a pair acknowledge a change, and one of these is only kept aside.
+model UnfencedChanges of PairChanges {
   always noneKeptAside: forall n in members: n.acknowledged == {} or n.discarded == []
   expect violated noneKeptAside
 }

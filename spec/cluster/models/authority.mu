@@ -10,11 +10,11 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: BootAlone, DaemonExited, Kill, Part, RoomPort, Rooms, Tear
-use cluster/models/cibs: sized, withQuorumPolicy
+use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Part, RoomPort, Rooms, Tear
+use cluster/models/cibs: bare, sized, withQuorumPolicy, withStuck
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/editor: Editor, PromptDisk
-use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, Trials
+use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest, Trials
 
 /// Stands in for the runtime's record of the heirs, at its most generous: the next daemon always finds it.
 machine HeirsRecord {
@@ -44,12 +44,14 @@ model PairAuthority of ClusterGuarantees {
     restarts
   }
   always noneKeptAside: forall n in members: n.discarded == []
+  always outdatedIsIdle: forall n in members: n.up and not n.Controller.ringVerdict.hasNewest implies n.fencing == {}
   within rings: forall o in room: o.highest <= 6
 }
 
 /// The pair splits at any moment of a change on either side, and the fenced node may come up alone.
 model SplitPairChanges of PairAuthority {
   world {
+    links stream, notice Gone, one order
     operator Part(alone in { 2 }) at room <= 1
     operator BootAlone at room <= 1
     operator Command(wish in { Replace }) at members <= 1
@@ -62,6 +64,7 @@ model SplitPairChanges of PairAuthority {
 /// The daemons end one after the other, and each may come up alone.
 model PairRestartsAlone of PairAuthority {
   world {
+    links stream, notice Gone, one order
     operator Kill at members <= 2
     operator BootAlone at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
@@ -73,6 +76,7 @@ model PairRestartsAlone of PairAuthority {
 /// The pair splits while a node shuts down, which the other may already have recorded.
 model SplitDuringShutdown of PairAuthority {
   world {
+    links stream, notice Gone, one order
     operator Command(wish in { Shutdown }) at { 2 } <= 1
     operator Tear(alone in { 1 }) at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
@@ -88,5 +92,38 @@ model QuorumIgnored of SplitPairChanges {
     Console { base: withQuorumPolicy(sized(2), "ignore") }
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
+  expect holds, distinct 1
+}
+
+/// Node 3 misses a change, and node 2 loses its disk. The two are quorate, and form one ring after another, before node 1 is back.
+model EmptyFolderVotes of ClusterGuarantees {
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
+  world {
+    gone after DaemonExited
+    restarts
+    links stream, notice Gone, one order
+    operator Part(alone in { 3 }) at room <= 1
+    operator Kill at { 1 } <= 1
+    operator LoseDisk(blank in { true }) at { 2 } <= 1
+    operator LoseToken(node in { 3 }) at room <= 1
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  within inTurn:
+    if 1.acknowledged == {}
+      then 1.up and 2.up and 4.highest <= 5 and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
+    else 2.up or not 1.up
+  sometimes waits: 2.up and 2.replicas == { 2, 3 } and not 2.Replicator.ringVerdict.hasNewest
+  expect holds, distinct 1
+}
+
+/// The agent of a pair's resource is in a start that never ends, when the other node is lost.
+model RivalBesideAction of PairAuthority {
+  nodes members { Controller { initial: sized(2) }, Console { base: withStuck(sized(2)) } }
+  world {
+    links stream, notice Gone, one order
+    operator Command(wish in { Replace }) at members <= 1
+    operator Part(alone in { 1 }) at room <= 1
+  }
+  always eventually resolves: exists n in members: n.up and n.mayAct
   expect holds, distinct 1
 }

@@ -35,6 +35,7 @@ use cluster/models/editor: ChangeCib, Editor, PromptDisk
 type Overhaul =
   | Renamed
   | Replaced
+  | ThirdReplaced
   | Misnamed
   | Rekeyed
   | ForeignFolder
@@ -158,6 +159,10 @@ machine Installation {
       listed[self] := name
       version := 1
     }
+    if overhaul == ThirdReplaced {
+      listed[3] := "z"
+      version := 1
+    }
     if overhaul == Misnamed { listed := listed + { 1: name, self: "a" } }
     if overhaul == EarlierFolder { diskHome := None }
     if overhaul == Rekeyed { key := "new key" }
@@ -191,7 +196,7 @@ machine Installation {
     emit Described(
       description: Description(
         file: file,
-        home: shopHome with { keys: { key } },
+        home: shopHome with { keys: { key }, nodes: if get(listed, 3) == Some("z") then "with z" else shopHome.nodes },
         cluster: cluster,
         named: "",
         damaged: damaged
@@ -356,6 +361,26 @@ model Overhauls of OldExports {
   sometimes refused: Machines.turnedAway
   sometimes admitted: Machines.running == { "z" }
   expect holds, distinct 614
+}
+
+/// All daemons end while node 3 has the resource, and its id is given to a new machine before they start again.
+model ReplacedWhileDown of OldExports {
+  world {
+    restarts
+    gone after ReadyToExit
+    operator LoadExport(export in { Current }) at { 1 } <= 0
+    schedule {
+      run Prepare(overhaul: ThirdReplaced) at 1
+      run Prepare(overhaul: ThirdReplaced) at 2
+      run Prepare(overhaul: Replaced) at 3
+      crash 3
+      crash 1
+      crash 2
+    }
+  }
+  within fewRings: forall n in alive: n.highest <= 8
+  sometimes refused: Machines.turnedAway and 1.version == 1 and 2.version == 1
+  expect holds, distinct 1
 }
 
 /// With a dynamic nodelist, node 3 is removed, and its id is given to a new machine.

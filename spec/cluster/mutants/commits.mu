@@ -2,6 +2,7 @@
 
 use cluster/replication: Replicator
 use cluster/models/contracts/controller: UsedChangeUndone
+use cluster/models/sick-disks: UsedChangesUndone
 use cluster/models/commits: AbandonedAtRestart, AbandonedChange, CommittedInPair, CommittedOnOneDisk
 
 /// The newest revision always wins.
@@ -31,6 +32,12 @@ mutant AcknowledgesUncommitted of Replicator on CommittedInPair {
 
 /// A restart undoes an uncommitted change, although a later ring is known to have used it.
 mutant UndoesUsedChange of Replicator on UsedChangeUndone {
-  change `holder in inUse and` to `false and`
+  change `holder not in inUse or` to `true or`
+  caught by neverRevived
+}
+
+/// It does so if it has an earlier uncommitted change itself.
+mutant UndoesLaterUsedChange of Replicator on UsedChangesUndone {
+  change `undoesUsedChange(protocol,` to `undoesUsedChange(11,`
   caught by neverRevived
 }

@@ -26,7 +26,7 @@ mutant NamesOnlyMembers of Replicator on StoredOldName {
 
 /// A lost machine's successor is fenced in its place.
 mutant RenamesLostMachine of Replicator on Overhauls {
-  change `agreedNames(witnessed,` to `agreedNames(witnessed & replicas,`
+  change `agreedNames(witnessed +` to `agreedNames(witnessed & replicas +`
   caught by fencesThatMachine
 }
 

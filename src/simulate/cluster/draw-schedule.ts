@@ -10,6 +10,7 @@ import { drawFounding, drawMemberChanges } from './draw-member-changes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
 import { drawStorm } from './draw-storm.ts'
+import { drawSuccession } from './draw-succession.ts'
 import { drawTexts, overwritesText } from './draw-texts.ts'
 import { drawTrouble } from './draw-trouble.ts'
 import { drawPlanErrors } from './plan-errors.ts'
@@ -69,6 +70,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawDelays(r.fork(103), setup, faults))
   faults.push(...drawTrouble(r.fork(50), setup, duration))
   faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))
+  faults.push(...drawSuccession(r.fork(105), setup, duration))
   faults.push(...drawTexts(r.fork(104), setup, duration))
   const allowed = faults.filter(one => swarm.has(one.kind))
   // Other faults would end the failover before it has done harm, so they wait for it.
