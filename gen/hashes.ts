@@ -108,7 +108,7 @@ export const $hashes = {
   'cluster/remote-executor.RemoteExecutor': '9393271140573f127183f362d2be77dfe0209b9c3d0931bae84782fb4a6b0e9a',
   'cluster/remote-nodes.RemoteNodes': '71be69c28ca69b89acecd65de27d38c2b9916269835d0e9a0e52f48f9068a938',
   'cluster/replication.CibStore': '517dc55c2406de3949d2e16866de266e886b4442e55ca490aac2a087a3dbe5ed',
-  'cluster/replication.Replicator': '2944a4fa3993e4322bbf9cbc99b2a3b69fd87ce613fda240003355fb58f5f182',
+  'cluster/replication.Replicator': 'b65038281ed77deebc75c8831ac4292bc04f2f7c84cfce8445315bdc6a98a065',
   'cluster/stacks.ControllerWords': '30d4cd4c7b00fb1ed423c97f4d5dcc9899e1e24501c13a79f0e74b7003f8c6a1',
   'cluster/versions.Versions': 'fddf162bd6a4e852834131b20c00e22b8c4457c57c317095bbb24318ce5bc2b3',
   'cluster/watchdog.Watchdog': 'b39f11d6cfe9c0c1d91bdca3396630d8512501174d1651ad807b6626a7d52315',

@@ -1744,29 +1744,15 @@ function admitMembers(x: ReplicatorWork): boolean {
  * If the nodelist has changed while the cluster was down, no member knows whether the machines of its CIB are off. Returns false
  * if a newcomer has taken the id of one. (spec/cluster/replication/introductions.mu)
  */
-function presumeActive(x: ReplicatorWork, cluster: Cluster): boolean {
+function presumeActive(x: ReplicatorWork, given2: Configuration, strangers: SortedSet<NodeId>): boolean {
   const { self, state } = x
-  if (x.asked(
-    40,
-    !identifies(x) ||
-      !knowsAuthority(state.protocol) ||
-      same(state.outsiders, state.replicas) ||
-      revision(x).ring.seq === 0 ||
-      state.namings.values.some(m => m.established) ||
-      dropKeys(state.folders, state.outsiders).values.some(one => hasCib(one) && one.fit === 'AtHome'),
-  )) {
+  const kin = keepPairs(dropKeys(state.folders, strangers), (n, one) => hasCib(one))
+  const isKnown = state.namings.values.some(m => m.established) || kin.values.some(one2 => one2.fit === 'AtHome')
+  if (x.asked(40, !identifies(x) || !knowsAuthority(state.protocol) || size(kin) === 0 || isKnown)) {
     return true
   }
-  agreeOnNames(x, cluster)
-  state.presumed = x.wrote(
-    41,
-    dropKeys(
-      displaced(mappingOf(cluster), state.names),
-      setOf<NodeId>(
-        pairs(dropKeys(state.folders, state.outsiders)).filter(([n, one2]) => hasCib(one2)).map(([n, one2]) => n),
-      ),
-    ),
-  )
+  agreeOnNames(x, given2.cluster)
+  state.presumed = x.wrote(41, dropKeys(displaced(mappingOf(given2.cluster), state.names), keysOf(kin)))
   for (const [node, old] of pairs(keepKeys(state.presumed, state.replicas))) {
     x.emit(TurnedAway$({ kind: 'TurnedAway', node, why: IdInUse$({ kind: 'IdInUse', name: old.name }) }))
   }
@@ -2032,44 +2018,45 @@ function failUncommitted(x: ReplicatorWork): void {
  */
 function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null): void {
   const { self, state } = x
+  const strangers = sender !== null ? strangersTo(x, sender, given2) : state.replicas
+  const mayStay = presumeActive(x, given2, strangers)
+  if (!x.asked(81, mayStay)) return // a member has to leave first
   const foreign = isForeignTo(x, sender ?? self)
   const before2 = configuration(x)
-  if (x.asked(81, foreign)) {
+  if (x.asked(82, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(82, !same(given2, before2))) {
+  } else if (x.asked(83, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(83, conflict)) {
+    if (x.asked(84, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:42:45'),
+      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:45:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
   }
-  judgeRing(x, ringNodesOf(given2.cluster), sender !== null ? strangersTo(x, sender) : state.replicas)
+  judgeRing(x, ringNodesOf(given2.cluster), strangers)
   adoptCommitState(x)
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(84, size(state.discarded) !== 0)) {
+  if (x.asked(85, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
         kind: 'KeepsAside',
         revisions: new List<Revision>(
-          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:49:53')),
+          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:52:53')),
         ),
       }),
     }))
   }
-  state.founders = x.wrote(85, foundingNodes(x))
-  const mayStay = presumeActive(x, given2.cluster)
-  if (!x.asked(86, mayStay)) return // a member has to leave first
+  state.founders = x.wrote(86, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   let cluster: Cluster = effective(now)
   if (x.asked(87, !state.ringVerdict.hasNewest)) {
@@ -2144,7 +2131,7 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     members: state.replicas,
     nodes,
     ignoresQuorum: ignores(x),
-    isFounding: same(strangers, state.replicas) || revision(x).ring.seq === 0,
+    isFounding: same(strangers, state.replicas),
     claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
   })
   state.ringVerdict = x.wrote(97, verdictOn(partition))
@@ -2523,14 +2510,17 @@ function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
 
 /**
  * The members whose CIB does not have the origin of that of `sender`, such as a first CIB that a lone node has used.
- * (spec/cluster/replication/introductions.mu)
+ * If no ring has used that CIB, it has no origin yet. (spec/cluster/replication/introductions.mu)
  */
-function strangersTo(x: ReplicatorReading, sender: NodeId): SortedSet<NodeId> {
+function strangersTo(x: ReplicatorReading, sender: NodeId, given2: Configuration): SortedSet<NodeId> {
   const { state } = x
-  if (!identifies(x) || revision(x).ring.seq === 0) {
+  if (itemAt(given2.lineage, 0, 'spec/cluster/replication/introductions.mu:202:8').ring.seq === 0) {
+    return state.replicas
+  }
+  if (!identifies(x)) {
     return emptySet<NodeId>()
   }
-  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:202:18').cluster
+  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:204:18').cluster
   return union(
     state.outsiders,
     setOf<NodeId>(
@@ -2826,15 +2816,15 @@ const sitesOfReplicator: readonly Site[] = [
   /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
   /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 189, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
   /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 191, column: 8, text: 'wantsCib' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 209, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or outsiders == replicas or revision().ring.seq == 0 or (exists _, m in namings: m.established) or exists _, one in folders - outsiders: hasCib(one) and one.fit == AtHome' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 5, text: 'presumed := displaced(mappingOf(cluster), names) - { n for n, one in folders - outsiders where hasCib(one) }', field: 'presumed' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 221, column: 8, text: 'self in presumed' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
-  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 269, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 270, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 271, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 286, column: 8, text: 'now != given' },
-  /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 306, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 213, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or kin == {} or isKnown' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 216, column: 5, text: 'presumed := displaced(mappingOf(given.cluster), names) - keys(kin)', field: 'presumed' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 218, column: 8, text: 'self in presumed' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
+  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 266, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 268, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 283, column: 8, text: 'now != given' },
+  /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 303, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
   /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
@@ -2867,14 +2857,14 @@ const sitesOfReplicator: readonly Site[] = [
   /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
   /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 8, text: 'foreign' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 15, text: 'given != before' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 10, text: 'conflict' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 48, column: 8, text: 'discarded != []' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 51, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 86 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 56, column: 8, text: 'not ringVerdict.hasNewest' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 60, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 8, text: 'foreign' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 15, text: 'given != before' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 10, text: 'conflict' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 51, column: 8, text: 'discarded != []' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 54, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 57, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 61, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
   /* 89 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 48, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
   /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 49, column: 5, text: 'heirs := now', field: 'heirs' },
   /* 91 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 53, column: 5, text: 'lacksState := true', field: 'lacksState' },
@@ -2957,7 +2947,7 @@ const sitesOfReplicator: readonly Site[] = [
   /* 168 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
   /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
   /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 234, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
   /* 172 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
   /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
   /* 174 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },

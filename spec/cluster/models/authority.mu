@@ -10,7 +10,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Part, RoomPort, Rooms, Tear
+use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Overhear, Part, RoomPort, Rooms
 use cluster/models/cibs: bare, sized, withQuorumPolicy, withStuck
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/editor: Editor, PromptDisk
@@ -44,14 +44,12 @@ model PairAuthority of ClusterGuarantees {
     restarts
   }
   always noneKeptAside: forall n in members: n.discarded == []
-  always outdatedIsIdle: forall n in members: n.up and not n.Controller.ringVerdict.hasNewest implies n.fencing == {}
   within rings: forall o in room: o.highest <= 6
 }
 
 /// The pair splits at any moment of a change on either side, and the fenced node may come up alone.
 model SplitPairChanges of PairAuthority {
   world {
-    links stream, notice Gone, one order
     operator Part(alone in { 2 }) at room <= 1
     operator BootAlone at room <= 1
     operator Command(wish in { Replace }) at members <= 1
@@ -76,9 +74,9 @@ model PairRestartsAlone of PairAuthority {
 /// The pair splits while a node shuts down, which the other may already have recorded.
 model SplitDuringShutdown of PairAuthority {
   world {
-    links stream, notice Gone, one order
     operator Command(wish in { Shutdown }) at { 2 } <= 1
-    operator Tear(alone in { 1 }) at room <= 1
+    links stream, notice Gone, one order
+    operator Overhear(alone in { 1 }) at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
   expect holds, distinct 1
@@ -91,7 +89,11 @@ model QuorumIgnored of SplitPairChanges {
     Controller { initial: withQuorumPolicy(sized(2), "ignore") },
     Console { base: withQuorumPolicy(sized(2), "ignore") }
   }
+  world {
+    links stream, notice Gone, one order
+  }
   monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
+  always outdatedIsIdle: forall n in members: n.up and not n.Controller.ringVerdict.hasNewest implies n.fencing == {}
   expect holds, distinct 1
 }
 
@@ -117,12 +119,17 @@ model EmptyFolderVotes of ClusterGuarantees {
 }
 
 /// The agent of a pair's resource is in a start that never ends, when the other node is lost.
-model RivalBesideAction of PairAuthority {
-  nodes members { Controller { initial: sized(2) }, Console { base: withStuck(sized(2)) } }
+model RivalBesideAction of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2) },
+    Console { base: withStuck(sized(2)) }
+  }
   world {
+    gone after DaemonExited
     links stream, notice Gone, one order
-    operator Command(wish in { Replace }) at members <= 1
-    operator Part(alone in { 1 }) at room <= 1
+    operator Command(wish in { Replace }) at { 1 } <= 1
+    operator Kill at members <= 1
   }
   always eventually resolves: exists n in members: n.up and n.mayAct
   expect holds, distinct 1

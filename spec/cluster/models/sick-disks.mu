@@ -110,13 +110,26 @@ model LoneNodeSaves of SickDiskRules {
 }
 
 /// Both disks of a pair hang, and neither of two changes is confirmed. A node restarts with the first, and must not undo the second.
-model UsedChangesUndone of SickDiskRules {
+model UsedChangeUndone of SickDiskRules {
   nodes members: 2 { RoomPort { room: 3, quorum: 1, all: 2 }, AnyDisk { hangsAt: { 1, 2 } }, Writer { count: 2 } }
   world {
     gone after DaemonExited
     restarts
     operator Write at members <= 2
     operator Kill at { 2 } <= 1
+  }
+  monitors NoRevival
+  expect holds, distinct 1
+}
+
+/// The same with three nodes and three changes, of which each restart finds any number.
+model UsedChangesUndone of SickDiskRules {
+  nodes members { AnyDisk { hangsAt: { 1, 2, 3 } } }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Write at members <= 3
+    operator Kill at { 2, 3 } <= 1
   }
   monitors NoRevival
   expect holds, distinct 1

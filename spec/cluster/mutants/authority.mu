@@ -63,8 +63,6 @@ mutant FencesRivalAfterActions of Controller on RivalBesideAction {
 
 /// A starting cluster gives the id of a machine that may run resources to a new one.
 mutant RenamesUnfencedMachine of Replicator on ReplacedWhileDown {
-  change `not knowsAuthority(protocol)
-      or outsiders` to `knowsAuthority(protocol)
-      or outsiders`
+  change `kin == {} or isKnown` to `true`
   caught by once
 }

@@ -1,8 +1,7 @@
 /// Faults in telling abandoned changes from committed ones.
 
 use cluster/replication: Replicator
-use cluster/models/contracts/controller: UsedChangeUndone
-use cluster/models/sick-disks: UsedChangesUndone
+use cluster/models/sick-disks: UsedChangeUndone
 use cluster/models/commits: AbandonedAtRestart, AbandonedChange, CommittedInPair, CommittedOnOneDisk
 
 /// The newest revision always wins.
@@ -37,7 +36,7 @@ mutant UndoesUsedChange of Replicator on UsedChangeUndone {
 }
 
 /// It does so if it has an earlier uncommitted change itself.
-mutant UndoesLaterUsedChange of Replicator on UsedChangesUndone {
+mutant UndoesLaterUsedChange of Replicator on UsedChangeUndone {
   change `undoesUsedChange(protocol,` to `undoesUsedChange(11,`
   caught by neverRevived
 }

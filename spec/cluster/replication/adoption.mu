@@ -30,6 +30,9 @@ part of Replicator {
   /// was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
   /// `sender` is the member that had it, or `None` if it is the operator's.
   routine adopt(given: Configuration, sender: Node?) {
+    let strangers = if sender is Some(n) then strangersTo(n, given) else replicas
+    let mayStay = presumeActive(given, strangers)
+    when mayStay else "a member has to leave first"
     let foreign = isForeignTo(sender ?? self)
     let before = configuration()
     if foreign {
@@ -42,15 +45,13 @@ part of Replicator {
       emit Superseded(old: revision(), new: given.lineage[0], preserved: before in discarded)
       store(given)
     }
-    judgeRing(ringNodesOf(given.cluster), if sender is Some(n) then strangersTo(n) else replicas)
+    judgeRing(ringNodesOf(given.cluster), strangers)
     adoptCommitState()
     for one in discarded { emit Discarded(configuration: one) }
     if discarded != [] {
       emit Announce(msg: ConflictReport(revisions: [d.lineage[0] for d in discarded]))
     }
     founders := foundingNodes()
-    let mayStay = presumeActive(given.cluster)
-    when mayStay else "a member has to leave first"
     let now = correct(given, founders)
     var cluster = effective(now)
     if not ringVerdict.hasNewest { cluster.cib := heedingQuorum(cluster.cib) }

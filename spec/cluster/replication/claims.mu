@@ -73,7 +73,7 @@ part of Replicator {
       members: replicas,
       nodes: nodes,
       ignoresQuorum: ignores(),
-      isFounding: strangers == replicas or revision().ring.seq == 0,
+      isFounding: strangers == replicas,
       claims: if knowsAuthority(protocol) then claims else {}
     )
     ringVerdict := verdictOn(partition)
