@@ -73,6 +73,7 @@ model PairRestartsAlone of PairAuthority {
 
 /// The pair splits while a node shuts down, which the other may already have recorded.
 model SplitDuringShutdown of PairAuthority {
+  nodes members { RoomPort { lagging: true } }
   world {
     operator Command(wish in { Shutdown }) at { 2 } <= 1
     links stream, notice Gone, one order

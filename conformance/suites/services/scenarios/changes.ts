@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Host } from '../../../lab/hosts/host.ts'
-import { replaceOverSocket } from '../../../lab/hosts/muster.ts'
+import { expectOnlyItself, replaceOverSocket } from '../../../lab/hosts/muster.ts'
 import { address, cibOf, otherAddress, web, withWitness } from '../cib.ts'
 import { Cluster } from '../cluster.ts'
 import { placements } from '../history.ts'
@@ -49,6 +49,7 @@ export const changes: readonly Scenario[] = [
       c.isolate(c.last)
       for (const host of c.hosts) {
         await c.until(`${host.name} attempts fencing`, () => c.lab.power.requests.some(one => one.from === host.name))
+        if (c.stack.kind === 'muster') await expectOnlyItself(host)
         await c.replace(withWitness(web(2), added(host), 1), host)
         await flushed(c, host, added(host))
       }
@@ -90,8 +91,9 @@ export const changes: readonly Scenario[] = [
     },
   },
   {
-    // Both stacks have the window of the model DrbdSplitDuringBan: the half of a pair that accepts a ban may still lose the fence race.
+    // The half of a pair that is asked for a ban loses the fence race.
     name: 'ban_lost_with_race',
+    pacemakerMisses: { expectation: /is not acknowledged/, remark: 'the survivor lacks the acknowledged ban' },
     nodes: [2],
     async run(c) {
       await c.up()
@@ -99,10 +101,14 @@ export const changes: readonly Scenario[] = [
       c.isolate(c.last)
       await c.until('the fence device is called', () => c.lab.power.busy)
       const ban = '<rsc_location id="ban" rsc="site" node="op1" score="-INFINITY"/>'
-      await c.replace({ ...web(2), constraints: [ban] }, c.last)
+      const banned = { ...web(2), constraints: [ban] }
+      const acknowledged = await (c.stack.kind === 'muster'
+        ? replaceOverSocket(c.last, cibOf(2, banned))
+        : c.tryReplace(c.last, banned))
       await c.fenced(c.last)
       await c.served(c.first)
-      return { fenced: [c.last], remark: 'the survivor lacks the acknowledged ban' }
+      c.expect('the ban that the survivor lacks is not acknowledged', !acknowledged)
+      return { fenced: [c.last] }
     },
   },
   {
