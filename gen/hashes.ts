@@ -101,7 +101,7 @@ export const $hashes = {
   'cluster/properties.SoundPlans': '285dbcc2aec8378ccb2cb2b664901b218bf20634f5c24db05ce1f1f1d965b65e',
   'cluster/properties.NoFailedPlan': '046fb236886faf5cda629a0a73f3141450168a2276d98780e61ab719c6f17e67',
   'cluster/properties.ChangesKept': 'bbd3fd1e1d3cb97eaac5b5cb4e0e010a9ba9f5cd9291f46acee598f36d892b7d',
-  'cluster/properties.NoRevival': 'a0e4e56485f0757691b771fae29d1fae5b57673084317f611a60f6672dd42832',
+  'cluster/properties.NoRevival': 'd95bf3f231c8c4e9dc7c9f6e8a7f1a7101b65b0d47e0412c1bcc4f0291822721',
   'cluster/properties.FencedIsOff': 'ad6b921af7a4f783d3c53487e19f49ad4f0d05e521fa6be8a4f2d3c97a11b1e9',
   'cluster/properties.ResetInTime': '4ec484c7d5008c7b096dccf5d3a1a6082fb3a812425ea95d7a27185c1ac69052',
   'cluster/properties.FreshScores': 'bd6fd835bfaf54c5668b42ee805fa2256d583ef4dafe86b63ccc022ea07ca0ab',

@@ -59,7 +59,7 @@ import {
   type Serving,
   ServingShape,
 } from '../cluster/messages.ts'
-import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { type Revision, RevisionShape, older } from '../cluster/revisions.ts'
 import { $hashes } from '../hashes.ts'
 import { type Unrecorded, UnrecordedShape } from '../totem/recording.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
@@ -787,6 +787,8 @@ export interface NoRevivalConfig {}
 
 export interface NoRevivalState {
   readonly used: SortedMap<number, Revision>
+  /** The last ring on which each running daemon has had authority. */
+  readonly latest: SortedMap<NodeId, number>
   readonly isOwed: boolean
   readonly armed: SortedSet<Named>
 }
@@ -799,6 +801,7 @@ type NoRevivalWork = Work<NoRevivalConfig, NoRevivalState>
 function freshOfNoRevival(): NoRevivalState {
   return {
     used: emptyMap<number, Revision>(),
+    latest: emptyMap<NodeId, number>(),
     isOwed: true,
     armed: emptySet(),
   }
@@ -808,6 +811,7 @@ function freshOfNoRevival(): NoRevivalState {
 function copyOfNoRevival(state: NoRevivalState): Open<NoRevivalState> {
   return {
     used: state.used,
+    latest: state.latest,
     isOwed: state.isOwed,
     armed: state.armed,
   }
@@ -818,6 +822,7 @@ function reactOfNoRevival(name: string): Reaction<NoRevivalWork> {
   return match<string, Reaction<NoRevivalWork>>(name)
     .with('start', () => () => {})
     .with('ChangesOwed', () => (x, { body, at }) => onChangesOwedOfNoRevival(x, body as ChangesOwed, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('InForce', () => (x, { body, at }) => onInForceOfNoRevival(x, body as InForce, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -827,18 +832,20 @@ function onChangesOwedOfNoRevival(x: NoRevivalWork, { now }: ChangesOwed, node: 
   state.isOwed = x.wrote(0, now)
 }
 
+function onCrash(x: NoRevivalWork, node: NodeId): void {
+  const { state } = x
+  state.latest = x.wrote(1, dropKeys(state.latest, setOf<NodeId>([node])))
+}
+
 function onInForceOfNoRevival(x: NoRevivalWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
-  x.assert(
-    1,
-    'neverRevived',
-    !state.isOwed ||
-      pairs(state.used).every(
-        ([seq, earlier]) => seq >= ring.seq || same(revision, earlier) || revision.ring.seq >= seq
-      ),
-  )
+  for (const [seq, earlier] of pairs(state.used)) {
+    const isKept = seq >= ring.seq || same(revision, earlier) || revision.ring.seq >= seq
+    x.assert(2, 'neverRevived', !state.isOwed || isKept || older(revision, earlier) && get(state.latest, node) !== seq)
+  }
   const key = ring.seq
-  state.used = x.wrote(2, put(state.used, key, revision))
+  state.used = x.wrote(3, put(state.used, key, revision))
+  state.latest = x.wrote(4, put(state.latest, node, ring.seq))
 }
 
 const settingsOfNoRevival: Settings<NoRevivalConfig> = {
@@ -848,14 +855,17 @@ const settingsOfNoRevival: Settings<NoRevivalConfig> = {
 }
 
 const sitesOfNoRevival: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 133, column: 33, text: 'isOwed := now', field: 'isOwed' },
-  /* 1 */ { kind: 'assert', file, line: 136, column: 7, text: 'not isOwed or forall seq, earlier in used: seq >= ring.seq or revision == earlier or revision.ring.seq >= seq' },
-  /* 2 */ { kind: 'assign', file, line: 137, column: 5, text: 'used[ring.seq] := revision', field: 'used' },
+  /* 0 */ { kind: 'assign', file, line: 136, column: 33, text: 'isOwed := now', field: 'isOwed' },
+  /* 1 */ { kind: 'assign', file, line: 137, column: 22, text: 'latest := latest - { node }', field: 'latest' },
+  /* 2 */ { kind: 'assert', file, line: 141, column: 28, text: 'not isOwed or isKept or older(revision, earlier) and get(latest, node) != Some(seq)' },
+  /* 3 */ { kind: 'assign', file, line: 143, column: 5, text: 'used[ring.seq] := revision', field: 'used' },
+  /* 4 */ { kind: 'assign', file, line: 144, column: 5, text: 'latest[node] := ring.seq', field: 'latest' },
 ]
 
 const rulesOfNoRevival: Rules<NoRevivalConfig, NoRevivalState> = {
   state: [
     { name: 'used', shape: { kind: 'map', key: { kind: 'int' }, of: RevisionShape }, durable: false },
+    { name: 'latest', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'isOwed', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfNoRevival,
@@ -863,7 +873,10 @@ const rulesOfNoRevival: Rules<NoRevivalConfig, NoRevivalState> = {
   draft: (before, write) => produce<NoRevivalState, Open<NoRevivalState>>(before, write),
 }
 
-/** A ring with authority uses the revision of each earlier one, or a revision that was made since. */
+/**
+ * A ring with authority uses the revision of each earlier one, or a revision that was made since. It may fall back to an older one only
+ * if none of its daemons has used the newer, which may then be on no disk. `neverMissed` applies to that case.
+ */
 export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
@@ -874,7 +887,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   state: rulesOfNoRevival.state,
   timers: [],
   receives: [],
-  hears: [ChangesOwedShape, InForceShape],
+  hears: [ChangesOwedShape, InForceShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
   sends: [],
   emits: [],
   sites: sitesOfNoRevival,
@@ -939,7 +952,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .with('Contested', () => (x, { body, at }) => onContested(x, body as Contested, at))
     .with('Reconnected', () => (x, { body, at }) => onReconnected(x, body as Reconnected, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
-    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .with('crash', () => (x, { at }) => onCrashOfFencedIsOff(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -1007,7 +1020,7 @@ function onFencingOver(
   )
 }
 
-function onCrash(x: FencedIsOffWork, node: NodeId): void {
+function onCrashOfFencedIsOff(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(16, dropKeys(state.targets, setOf<NodeId>([node])))
   state.survivors = x.wrote(17, dropKeys(state.survivors, setOf<NodeId>([node])))
@@ -1020,24 +1033,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 161, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 162, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 163, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 166, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 167, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 168, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 170, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 171, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 173, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 176, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 177, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 178, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 182, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 183, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 184, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 186, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 189, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 190, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 168, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 169, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 170, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 173, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 174, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 175, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 177, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 178, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 180, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 183, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 184, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 185, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 189, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 190, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 191, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 193, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 196, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 197, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -1176,7 +1189,7 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
 
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '222:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '229:48'), target))
 }
 
 function clear(x: ResetInTimeWork, machine: NodeId): void {
@@ -1192,15 +1205,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 215, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 216, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 205, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 205, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 209, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 210, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 213, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 219, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 222, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 222, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 223, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 212, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 212, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 216, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 217, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 220, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 226, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 229, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1312,9 +1325,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 251, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 253, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 254, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 258, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 260, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 261, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {

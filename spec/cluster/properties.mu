@@ -11,7 +11,7 @@
 
 use totem/recording: Unrecorded
 use totem/types: Ring
-use cluster/revisions: Revision
+use cluster/revisions: Revision, older
 use cluster/fencer: CallFenceAgent, FencingOver, AwaitReset, ResetOver, selfReset
 use cluster/gate: ActivationRefused
 use cluster/messages: Departing, PlanFailed, PlansDiffer, Serving
@@ -124,17 +124,24 @@ monitor ChangesKept {
   on Unrecorded at node { ignore "`lacks` allows for unknown revisions" }
 }
 
-/// A ring with authority uses the revision of each earlier one, or a revision that was made since.
+/// A ring with authority uses the revision of each earlier one, or a revision that was made since. It may fall back to an older one only
+/// if none of its daemons has used the newer, which may then be on no disk. `neverMissed` applies to that case.
 monitor NoRevival {
   state {
     used: map<int, Revision> = {}
+    /// The last ring on which each running daemon has had authority.
+    latest: map<Node, int> = {}
     isOwed: bool = true
   }
   on ChangesOwed(now) at node { isOwed := now }
+  on crash at node { latest := latest - { node } }
   on InForce(ring, revision) at node {
-    assert neverRevived:
-      not isOwed or forall seq, earlier in used: seq >= ring.seq or revision == earlier or revision.ring.seq >= seq
+    for seq, earlier in used {
+      let isKept = seq >= ring.seq or revision == earlier or revision.ring.seq >= seq
+      assert neverRevived: not isOwed or isKept or older(revision, earlier) and get(latest, node) != Some(seq)
+    }
     used[ring.seq] := revision
+    latest[node] := ring.seq
   }
 }
 

@@ -40,7 +40,7 @@ const owed = new WeakSet<Promise<unknown>>()
 export const wasOwed = (answer: Promise<unknown>): boolean => owed.has(answer)
 
 /** Returns a function that is to be called at each tick and at each fault. */
-export function watchAvailability(world: World, mayWait: (site: Site) => boolean): () => void {
+export function watchAvailability(world: World, mayWait: (machine: Machine) => boolean): () => void {
   const { now } = world.clock
   const open = new Map<Promise<Json>, OpenChange>()
 
@@ -48,7 +48,7 @@ export function watchAvailability(world: World, mayWait: (site: Site) => boolean
     if (!hasHealthyQuorum(world, machine)) return false
     const site = machine.site as Site
     const verdict = replicatorAt(machine)?.ringVerdict
-    if (!verdict?.hasNewest) return !mayWait(site)
+    if (!verdict?.hasNewest) return !mayWait(machine)
     // `recovers` checks that a rival is fenced.
     return !(hasDisjointQuorums(site) && verdict.absentHeirs.size > 0)
   }

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 import type { Planned } from '../../../gen/cluster/messages.ts'
+import type { TurnedAway } from '../../../gen/cluster/replication/introductions.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
 import { clusterAt, replicatorAt } from './daemon-state.ts'
@@ -27,7 +28,8 @@ export interface LifeCycle {
   readonly isBusy: () => boolean
 }
 
-const retryMs = 20_000
+/** It exceeds the startup wait, which each attempt begins anew. */
+const retryMs = 30_000
 const reloadRetryMs = 5000
 
 /** Yields until the next tick. */
@@ -151,7 +153,7 @@ export function runLifeCycle(world: World): LifeCycle {
     yield* finishReloads()
   }
 
-  function checkPlan({ machine }: Process, { cluster }: Planned): void {
+  function checkPlan(machine: Machine, { cluster }: Planned): void {
     const { nodeid, name } = machine
     if (isIP(name) === 0 && cluster.hosts.has(nodeid) && nameIn(cluster, nodeid) !== name)
       violate(world, 'oneNodeEach', `${name} acts as ${nameIn(cluster, nodeid)}`)
@@ -159,12 +161,15 @@ export function runLifeCycle(world: World): LifeCycle {
       violate(world, 'ownCibOnly', `${name} acts on the CIB of another cluster`)
   }
 
+  /** A node that was turned away stays down until the operator tries again. */
+  function awaitOperator(machine: Machine, { node }: TurnedAway): void {
+    if (node === machine.nodeid) machine.notBefore.node = world.clock.now() + retryMs
+  }
+
   world.observers.push({
-    handlerFor: (process, kind) =>
-      kind === 'Planned' && clusterAt(process.machine) ? signal => checkPlan(process, signal as Planned) : undefined,
-    exited: ({ machine }) => {
-      // A node that was turned away stays down until the operator tries again.
-      if (machine.nodeid === abandoned?.nodeid) machine.notBefore.node = world.clock.now() + retryMs
+    handlerFor: ({ machine }, kind) => {
+      if (kind === 'TurnedAway') return signal => awaitOperator(machine, signal as TurnedAway)
+      return kind === 'Planned' && clusterAt(machine) ? signal => checkPlan(machine, signal as Planned) : undefined
     },
   })
   return {

@@ -10,8 +10,8 @@ import { hadFault, type Machine, type Process, type Site, type World } from './w
 
 export interface OwedChanges {
   readonly areOwed: (site: Site) => boolean
-  /** Whether no node of the site can know that it has the newest CIB while some are absent. */
-  readonly mayWait: (site: Site) => boolean
+  /** Whether the ring of this machine cannot know that it has the newest CIB while some nodes are absent. */
+  readonly mayWait: (machine: Machine) => boolean
 }
 
 const forcing = ['CibSupplied', 'WaitOverridden']
@@ -68,12 +68,15 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     },
   })
 
-  function mayWait(site: Site): boolean {
-    const hasWitness = site.machines.some(({ processes }) => {
+  function mayWait(machine: Machine): boolean {
+    const site = machine.site as Site
+    const members = site.machines.filter(one => membersAt(machine)?.has(one.nodeid))
+    if (members.length === site.machines.length) return false
+    const hasWitness = members.some(({ processes }) => {
       const process = processes.get('node')
       return process !== undefined && witnesses.has(process) && !process.terminating
     })
-    return site.machines.some(one => forgetful.has(one)) || (hasDisjointQuorums(site) && (!hasWitness || site.unfences))
+    return members.some(one => forgetful.has(one)) || (hasDisjointQuorums(site) && (!hasWitness || site.unfences))
   }
   return { areOwed: site => !excused.has(site), mayWait }
 }

@@ -40,7 +40,7 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   // `on-fail` and the gate may keep the troubled resource down until the operator has repaired it.
   if (world.setup.troubled && world.faults.size > 0) return true
   if (!overdue && cleansUpTrouble(world, operator)) return false
-  const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site) && !(oracle.mayWait(site) && waitsForCib(site))))
+  const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site) && !site.machines.some(one => waitsForCib(one) && oracle.mayWait(one))))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   supplyLostCib(world, operator)
@@ -107,8 +107,8 @@ function cannotFenceItself(machine: Machine): boolean {
   return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
 }
 
-function waitsForCib({ machines }: Site): boolean {
-  return machines.some(one => isQuorate(one) && replicatorAt(one)?.ringVerdict.hasNewest === false)
+function waitsForCib(machine: Machine): boolean {
+  return isQuorate(machine) && replicatorAt(machine)?.ringVerdict.hasNewest === false
 }
 
 /** A site must recover despite the remaining faults if it has quorum and can fence each node. */
