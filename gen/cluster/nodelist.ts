@@ -13,11 +13,13 @@ import {
   intersect,
   keysOf,
   mapValues,
+  meets,
   merge,
   only,
   pairs,
   put,
   size,
+  subset,
   toSet,
   union,
   valuesOf,
@@ -120,6 +122,11 @@ export type PeersChanged = Rec & { readonly kind: 'PeersAre'; readonly peers: So
 
 /** Reports an obstacle to the operator, once each time that it arises. */
 export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
+
+/** Why a nodelist must not follow another one. `Unjoined` names an added node that is not in the CIB yet. */
+export type UnsafeStep =
+  | Rec & { readonly kind: 'SeveralNodes' }
+  | Rec & { readonly kind: 'Unjoined'; readonly nodes: SortedSet<NodeId> }
 
 export const ListingShape: RecordShape = {
   kind: 'record',
@@ -225,6 +232,17 @@ export const DeferredShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'obstacle', shape: ObstacleShape }],
 }
 
+export const UnsafeStepShape: EnumShape = {
+  kind: 'enum',
+  name: 'UnsafeStep',
+  cases: [
+    { name: 'SeveralNodes', fields: [] },
+    { name: 'Unjoined', fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }] },
+  ],
+}
+
+const SeveralNodes$ = maker<UnsafeStep>('kind')
+const Unjoined$ = maker<UnsafeStep>('kind', 'nodes')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Snapshot$ = maker<Snapshot>('ring', 'listing', 'delisted', 'entry')
 const ShareNodelist$ = maker<ShareNodelist>('kind', 'snapshot')
@@ -232,6 +250,25 @@ const PeersChanged$ = maker<PeersChanged>('kind', 'peers')
 const AmendNodes$ = maker<AmendNodes>('kind', 'added', 'removed')
 const Deferred$ = maker<Deferred>('kind', 'node', 'obstacle')
 const Listing$ = maker<Listing>('dynamic', 'version', 'ids')
+
+/**
+ * Checks that a nodelist changes one step at a time, so that each majority of the new list meets each majority of the old one. A node
+ * that has never `joined` has no CIB, and must not take the place of one that has. A single node may add two at once.
+ */
+export function unsafeStep(
+  before2: SortedSet<NodeId>,
+  now: SortedSet<NodeId>,
+  joined: SortedSet<NodeId>,
+): UnsafeStep | null {
+  const removed = without(before2, now)
+  const most: number = size(before2) === 1 && size(removed) === 0 ? 2 : 1
+  if (size(removed) + size(without(now, before2)) > most) {
+    return SeveralNodes$({ kind: 'SeveralNodes' })
+  }
+  return meets(removed, joined) && !subset(now, joined)
+    ? Unjoined$({ kind: 'Unjoined', nodes: without(now, joined) })
+    : null
+}
 
 export interface NodelistConfig {
   readonly listing: Listing
@@ -419,7 +456,7 @@ function amend(x: NodelistWork, cib: Roster): void {
 /** Forgets the delistings of the nodes that are no longer in the CIB. */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '154:29').delisted, kept)))
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '166:29').delisted, kept)))
   state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
@@ -488,32 +525,32 @@ const settings: Settings<NodelistConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 93, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
-  /* 1 */ { kind: 'assign', file, line: 94, column: 5, text: 'reached := peers', field: 'reached' },
-  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 3 */ { kind: 'when', file, line: 112, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 4 */ { kind: 'if', file, line: 114, column: 8, text: 'off == {}' },
-  /* 5 */ { kind: 'if', file, line: 114, column: 41, text: 'listing.dynamic' },
-  /* 6 */ { kind: 'if', file, line: 130, column: 8, text: 'added != {} or removed != {}' },
-  /* 7 */ { kind: 'assign', file, line: 154, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 8 */ { kind: 'assign', file, line: 155, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 9 */ { kind: 'if', file, line: 160, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 10 */ { kind: 'assign', file, line: 162, column: 5, text: 'obstacles := now', field: 'obstacles' },
-  /* 11 */ { kind: 'assign', file, line: 64, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 12 */ { kind: 'assign', file, line: 65, column: 5, text: 'joined := members', field: 'joined' },
-  /* 13 */ { kind: 'assign', file, line: 66, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 14 */ { kind: 'assign', file, line: 67, column: 5, text: 'roster := None', field: 'roster' },
-  /* 15 */ { kind: 'when', file, line: 71, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
-  /* 16 */ { kind: 'if', file, line: 72, column: 8, text: 'listing.dynamic' },
-  /* 17 */ { kind: 'when', file, line: 76, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
-  /* 18 */ { kind: 'when', file, line: 77, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
-  /* 19 */ { kind: 'assign', file, line: 79, column: 5, text: 'listing := now', field: 'listing' },
-  /* 20 */ { kind: 'when', file, line: 80, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
-  /* 21 */ { kind: 'assign', file, line: 81, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
-  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
-  /* 23 */ { kind: 'assign', file, line: 102, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 24 */ { kind: 'when', file, line: 106, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
-  /* 25 */ { kind: 'assign', file, line: 107, column: 5, text: 'roster := Some(now)', field: 'roster' },
+  /* 0 */ { kind: 'when', file, line: 105, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
+  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'reached := peers', field: 'reached' },
+  /* 2 */ { kind: 'when', file, line: 124, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 124, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 126, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 126, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 142, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 166, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 167, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 172, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 174, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 76, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 77, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 78, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 79, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 83, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 84, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 88, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
+  /* 18 */ { kind: 'when', file, line: 89, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
+  /* 19 */ { kind: 'assign', file, line: 91, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 92, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
+  /* 21 */ { kind: 'assign', file, line: 93, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 113, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 114, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 118, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
+  /* 25 */ { kind: 'assign', file, line: 119, column: 5, text: 'roster := Some(now)', field: 'roster' },
 ]
 
 const rules: Rules<NodelistConfig, NodelistState> = {

@@ -19,10 +19,23 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type ConfigOutdated,
+  ConfigOutdatedShape,
+  type ConfigVersionRead,
+  ConfigVersionReadShape,
+  type VersionCheck,
+  VersionCheckShape,
+  cmapService,
+  cpgService,
+} from '../corosync/config-version.ts'
 import { $hashes } from '../hashes.ts'
+import { type Activate, ActivateShape, type Hold, HoldShape, type Turn, TurnShape } from '../totem/sync.ts'
 import {
   type Deliver,
   DeliverShape,
+  type Leave,
+  LeaveShape,
   type Multicast,
   MulticastShape,
   type Payload,
@@ -308,6 +321,9 @@ export const ShutdownProposalShape: RecordShape = {
 }
 
 const replies$ = maker<Named>('kind')
+const Hold$ = maker<Hold>('kind', 'service')
+const ConfigVersion$ = maker<Payload>('kind', 'version', 'reloaded')
+const Multicast$ = maker<Multicast>('kind', 'payload')
 const KillOrdered$ = maker<KillOrdered>('kind', 'from', 'reason')
 const ShutdownAnnounced$ = maker<ShutdownAnnounced>('kind', 'node')
 const ShutdownOrdered$ = maker<ShutdownOrdered>('kind')
@@ -315,10 +331,11 @@ const ReloadOrdered$ = maker<ReloadOrdered>('kind', 'from', 'client')
 const KeyChangeOrdered$ = maker<KeyChangeOrdered>('kind')
 const CfgAnswered$ = maker<CfgAnswered>('kind', 'client', 'call', 'result')
 const KillNode$ = maker<Payload>('kind', 'node', 'reason')
-const Multicast$ = maker<Multicast>('kind', 'payload')
 const ReloadConfig$ = maker<Payload>('kind')
 const ShutdownProposed$ = maker<ShutdownProposed>('kind', 'client', 'mode')
 const ShutdownProposal$ = maker<ShutdownProposal>('client', 'mode', 'silent', 'refused')
+const Leave$ = maker<Leave>('kind')
+const ConfigOutdated$ = maker<ConfigOutdated>('kind', 'own', 'newer', 'at')
 const ShutdownVetoed$ = maker<ShutdownVetoed>('kind', 'refused', 'silent')
 const ShutdownNode$ = maker<Payload>('kind')
 
@@ -327,7 +344,10 @@ const ShutdownNode$ = maker<Payload>('kind')
  */
 export const mostReloads: number = 16
 
-export interface CfgConfig {}
+export interface CfgConfig {
+  /** `totem.config_version` at the start, or 0 if the file has none. See `corosync/config-version`. */
+  readonly configVersion: number
+}
 
 export interface CfgState {
   readonly joined: SortedSet<NodeId>
@@ -340,6 +360,8 @@ export interface CfgState {
   readonly departing: boolean
   readonly killing: SortedSet<NodeId>
   readonly reloaders: List<number>
+  readonly configVersion: number
+  readonly admission: VersionCheck
   readonly armed: SortedSet<Named>
 }
 
@@ -350,7 +372,7 @@ type CfgWork = Work<CfgConfig, CfgState>
 const replies: Named = replies$({ kind: 'replies' })
 
 /** The state before `start`. */
-function fresh(): CfgState {
+function fresh({ config }: CfgGiven): CfgState {
   return {
     joined: emptySet<NodeId>(),
     trackers: emptySet<number>(),
@@ -358,6 +380,8 @@ function fresh(): CfgState {
     departing: false,
     killing: emptySet<NodeId>(),
     reloaders: List.of<number>(),
+    configVersion: config.configVersion,
+    admission: 'Unchecked',
     armed: emptySet(),
   }
 }
@@ -371,6 +395,8 @@ function copy(state: CfgState): Open<CfgState> {
     departing: state.departing,
     killing: state.killing,
     reloaders: state.reloaders,
+    configVersion: state.configVersion,
+    admission: state.admission,
     armed: state.armed,
   }
 }
@@ -380,9 +406,12 @@ function react(name: string): Reaction<CfgWork> {
   return match<string, Reaction<CfgWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Turn', () => (x, { body }) => onTurn(x, body as Turn))
+    .with('Activate', () => (x, { body }) => onActivate(x, body as Activate))
+    .with('ConfigVersionRead', () => (x, { body }) => onConfigVersionRead(x, body as ConfigVersionRead))
     .with('Deliver', () => onlyFor(
       'payload',
-      ['KillNode', 'ShutdownNode', 'ReloadConfig', 'ActivateCrypto'],
+      ['KillNode', 'ShutdownNode', 'ReloadConfig', 'ActivateCrypto', 'ConfigVersion'],
       'of another service',
       (x, { body }) => onDeliver(x, body as Deliver),
     ))
@@ -400,33 +429,87 @@ function react(name: string): Reaction<CfgWork> {
 
 function onRegular(x: CfgWork, { members }: Regular): void {
   const { state } = x
-  state.joined = x.wrote(8, members)
+  state.joined = x.wrote(10, members)
+  if (x.asked(11, state.admission === 'Refused')) {
+    x.emit(Hold$({ kind: 'Hold', service: cmapService }))
+  }
+}
+
+/** spec/corosync/config-version.mu */
+function onTurn(x: CfgWork, { service }: Turn): void {
+  const { state } = x
+  if (!x.asked(12, service === cmapService)) return x.refuse(12) // another service has its turn
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: ConfigVersion$({ kind: 'ConfigVersion', version: state.configVersion, reloaded: false }),
+  }))
+}
+
+/** spec/corosync/config-version.mu */
+function onActivate(x: CfgWork, { service }: Activate): void {
+  const { state } = x
+  // it is not the first comparison
+  if (!x.asked(
+    13,
+    service === cmapService && state.admission === 'Unchecked' && size(state.joined) > 1,
+  )) return x.refuse(13)
+  state.admission = x.wrote(14, 'Admitted')
+}
+
+/** Members that run corosync show the new version in `runtime.members`. (spec/corosync/config-version.mu) */
+function onConfigVersionRead(x: CfgWork, { version }: ConfigVersionRead): void {
+  const { state } = x
+  if (!x.asked(15, version !== state.configVersion)) return x.refuse(15) // the version is unchanged
+  state.configVersion = x.wrote(16, version)
+  x.emit(Multicast$({ kind: 'Multicast', payload: ConfigVersion$({ kind: 'ConfigVersion', version, reloaded: true }) }))
 }
 
 function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
   const { self, state } = x
-  if (payload.kind === 'KillNode') {
-    const { node, reason } = payload
-    if (x.asked(9, peer === self)) {
-      state.killing = x.wrote(10, without(state.killing, setOf<NodeId>([node])))
+  matched: {
+    if (payload.kind === 'KillNode') {
+      const { node, reason } = payload
+      if (x.asked(17, peer === self)) {
+        state.killing = x.wrote(18, without(state.killing, setOf<NodeId>([node])))
+      }
+      if (x.asked(19, node === self)) {
+        x.emit(KillOrdered$({ kind: 'KillOrdered', from: peer, reason }))
+      }
+      break matched
     }
-    if (x.asked(11, node === self)) {
-      x.emit(KillOrdered$({ kind: 'KillOrdered', from: peer, reason }))
+    if (payload.kind === 'ShutdownNode') {
+      x.emit(ShutdownAnnounced$({ kind: 'ShutdownAnnounced', node: peer }))
+      if (x.asked(20, peer === self)) {
+        x.emit(ShutdownOrdered$({ kind: 'ShutdownOrdered' }))
+      }
+      break matched
     }
-  } else if (payload.kind === 'ShutdownNode') {
-    x.emit(ShutdownAnnounced$({ kind: 'ShutdownAnnounced', node: peer }))
-    if (x.asked(12, peer === self)) {
-      x.emit(ShutdownOrdered$({ kind: 'ShutdownOrdered' }))
+    if (payload.kind === 'ReloadConfig') {
+      x.emit(ReloadOrdered$({
+        kind: 'ReloadOrdered',
+        from: peer,
+        client: peer === self ? first(state.reloaders) : null,
+      }))
+      if (x.asked(21, peer === self)) {
+        state.reloaders = x.wrote(22, drop(state.reloaders, 1))
+      }
+      break matched
     }
-  } else if (payload.kind === 'ReloadConfig') {
-    x.emit(ReloadOrdered$({ kind: 'ReloadOrdered', from: peer, client: peer === self ? first(state.reloaders) : null }))
-    if (x.asked(13, peer === self)) {
-      state.reloaders = x.wrote(14, drop(state.reloaders, 1))
+    if (payload.kind === 'ActivateCrypto') {
+      x.emit(KeyChangeOrdered$({ kind: 'KeyChangeOrdered' }))
+      break matched
     }
-  } else if (payload.kind === 'ActivateCrypto') {
-    x.emit(KeyChangeOrdered$({ kind: 'KeyChangeOrdered' }))
-  } else {
-    x.ignore('of another service')
+    if (payload.kind === 'ConfigVersion') {
+      const { version, reloaded } = payload
+      if (x.asked(23, !reloaded)) {
+        compareVersion(x, peer, version)
+        break matched
+      }
+    }
+    {
+      x.ignore('of another service')
+      break matched
+    }
   }
 }
 
@@ -439,16 +522,16 @@ function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
     result: has(state.joined, node) ? 'CfgOk' : 'NoSuchMember',
   }))
   // the node is not a member, and the kill would hit it when it joins
-  if (!x.asked(15, has(state.joined, node))) return x.refuse(15)
-  if (!x.asked(16, !has(state.killing, node))) return x.refuse(16) // its kill is under way
-  state.killing = x.wrote(17, union(state.killing, setOf<NodeId>([node])))
+  if (!x.asked(24, has(state.joined, node))) return x.refuse(24)
+  if (!x.asked(25, !has(state.killing, node))) return x.refuse(25) // its kill is under way
+  state.killing = x.wrote(26, union(state.killing, setOf<NodeId>([node])))
   x.emit(Multicast$({ kind: 'Multicast', payload: KillNode$({ kind: 'KillNode', node, reason }) }))
 }
 
 function onAskReload(x: CfgWork, { client }: AskReload): void {
   const { state } = x
-  if (x.asked(18, size(state.reloaders) < mostReloads)) {
-    state.reloaders = x.wrote(19, append(state.reloaders, client))
+  if (x.asked(27, size(state.reloaders) < mostReloads)) {
+    state.reloaders = x.wrote(28, append(state.reloaders, client))
     x.emit(Multicast$({ kind: 'Multicast', payload: ReloadConfig$({ kind: 'ReloadConfig' }) }))
   } else {
     x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ReloadCall', result: 'TooManyReloads' }))
@@ -466,29 +549,29 @@ function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
 
 function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void {
   const { state } = x
-  if (x.asked(20, mode === 'Immediate')) {
+  if (x.asked(29, mode === 'Immediate')) {
     depart(x, client)
-  } else if (x.asked(21, state.proposal !== null)) {
+  } else if (x.asked(30, state.proposal !== null)) {
     x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'AlreadyProposed' }))
   } else {
     const asked = without(state.trackers, setOf<number>([client]))
     for (const tracker of asked.items) {
       x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode }))
     }
-    x.arm(replies, delay(timeout, '120:7'))
+    x.arm(replies, delay(timeout, '132:7'))
     review(x, ShutdownProposal$({ client, mode, silent: asked, refused: emptySet<number>() }))
   }
 }
 
 function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
   const { state } = x
-  if (!x.asked(22, !has(state.trackers, client))) return x.refuse(22) // it tracks already
-  state.trackers = x.wrote(23, union(state.trackers, setOf<number>([client])))
-  if (!x.asked(24, state.proposal !== null)) return x.refuse(24) // no other client has proposed a shutdown
+  if (!x.asked(31, !has(state.trackers, client))) return x.refuse(31) // it tracks already
+  state.trackers = x.wrote(32, union(state.trackers, setOf<number>([client])))
+  if (!x.asked(33, state.proposal !== null)) return x.refuse(33) // no other client has proposed a shutdown
   const open = state.proposal
   if (open !== null) {
-    if (!x.asked(25, open.client !== client)) return x.refuse(25) // no other client has proposed a shutdown
-    state.proposal = x.wrote(26, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
+    if (!x.asked(34, open.client !== client)) return x.refuse(34) // no other client has proposed a shutdown
+    state.proposal = x.wrote(35, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
     x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode }))
   } else {}
 }
@@ -502,10 +585,10 @@ function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): voi
     call: 'ReplyCall',
     result: state.proposal === null ? 'NothingProposed' : 'CfgOk',
   }))
-  if (!x.asked(27, state.proposal !== null)) return x.refuse(27) // it was not asked, or has replied
+  if (!x.asked(36, state.proposal !== null)) return x.refuse(36) // it was not asked, or has replied
   const open = state.proposal
   if (open !== null) {
-    if (!x.asked(28, has(open.silent, client))) return x.refuse(28) // it was not asked, or has replied
+    if (!x.asked(37, has(open.silent, client))) return x.refuse(37) // it was not asked, or has replied
     const refused = agrees ? open.refused : union(open.refused, setOf<number>([client]))
     review(x, alter(open, { silent: without(open.silent, setOf<number>([client])), refused }))
   } else {}
@@ -520,7 +603,7 @@ function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   const open = state.proposal
   matched: {
     if (open !== null) {
-      if (x.asked(29, open.client === client)) {
+      if (x.asked(38, open.client === client)) {
         withdraw(x)
         break matched
       }
@@ -536,18 +619,29 @@ function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
 /** A tracker that does not reply in time counts as a veto. */
 function onReplies(x: CfgWork): void {
   const { state } = x
-  if (!x.asked(30, state.proposal !== null)) return x.refuse(30) // it is cancelled with the proposal
+  if (!x.asked(39, state.proposal !== null)) return x.refuse(39) // it is cancelled with the proposal
   const open = state.proposal
   if (open !== null) {
     decide(x, open)
   } else {}
 }
 
+/** spec/corosync/config-version.mu */
+function compareVersion(x: CfgWork, peer: NodeId, version: number): void {
+  const { state } = x
+  // this node may stay
+  if (!x.asked(0, state.admission === 'Unchecked' && state.configVersion !== 0 && version > state.configVersion)) return
+  state.admission = x.wrote(1, 'Refused')
+  x.emit(Hold$({ kind: 'Hold', service: cpgService }))
+  x.emit(Leave$({ kind: 'Leave' }))
+  x.emit(ConfigOutdated$({ kind: 'ConfigOutdated', own: state.configVersion, newer: version, at: peer }))
+}
+
 /** A client that stops tracking has no objection, even if it had refused. */
 function untrack(x: CfgWork, client: number): void {
   const { state } = x
-  state.trackers = x.wrote(0, without(state.trackers, setOf<number>([client])))
-  if (!x.asked(1, state.proposal !== null)) return // no decision is pending
+  state.trackers = x.wrote(2, without(state.trackers, setOf<number>([client])))
+  if (!x.asked(3, state.proposal !== null)) return // no decision is pending
   const open = state.proposal
   if (open !== null) {
     review(
@@ -563,15 +657,15 @@ function untrack(x: CfgWork, client: number): void {
 /** Stores the proposal, and decides it once every tracker has replied. */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
-  state.proposal = x.wrote(2, open)
-  if (x.asked(3, size(open.silent) === 0)) {
+  state.proposal = x.wrote(4, open)
+  if (x.asked(5, size(open.silent) === 0)) {
     decide(x, open)
   }
 }
 
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
-  if (x.asked(4, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
+  if (x.asked(6, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
     depart(x, open.client)
   } else {
     x.emit(ShutdownVetoed$({ kind: 'ShutdownVetoed', refused: size(open.refused), silent: size(open.silent) }))
@@ -581,7 +675,7 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
 
 function withdraw(x: CfgWork): void {
   const { state } = x
-  state.proposal = x.wrote(5, null)
+  state.proposal = x.wrote(7, null)
   x.cancel(replies)
 }
 
@@ -591,49 +685,62 @@ function withdraw(x: CfgWork): void {
 function depart(x: CfgWork, client: number): void {
   const { state } = x
   x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'CfgOk' }))
-  if (!x.asked(6, !state.departing)) return // it is announced already
-  state.departing = x.wrote(7, true)
+  if (!x.asked(8, !state.departing)) return // it is announced already
+  state.departing = x.wrote(9, true)
   x.emit(Multicast$({ kind: 'Multicast', payload: ShutdownNode$({ kind: 'ShutdownNode' }) }))
 }
 
 const settings: Settings<CfgConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'configVersion', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    configVersion: () => 0,
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 152, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
-  /* 1 */ { kind: 'when', file, line: 153, column: 10, text: 'proposal is Some(open)', reason: 'no decision is pending' },
-  /* 2 */ { kind: 'assign', file, line: 165, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
-  /* 3 */ { kind: 'if', file, line: 166, column: 8, text: 'open.silent == {}' },
-  /* 4 */ { kind: 'if', file, line: 171, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
-  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'proposal := None', field: 'proposal' },
-  /* 6 */ { kind: 'when', file, line: 187, column: 10, text: 'not departing', reason: 'it is announced already' },
-  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'departing := true', field: 'departing' },
-  /* 8 */ { kind: 'assign', file, line: 68, column: 25, text: 'joined := members', field: 'joined' },
-  /* 9 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
-  /* 10 */ { kind: 'assign', file, line: 73, column: 27, text: 'killing := killing - { node }', field: 'killing' },
-  /* 11 */ { kind: 'if', file, line: 74, column: 12, text: 'node == self' },
-  /* 12 */ { kind: 'if', file, line: 78, column: 12, text: 'peer == self' },
-  /* 13 */ { kind: 'if', file, line: 83, column: 12, text: 'peer == self' },
-  /* 14 */ { kind: 'assign', file, line: 83, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
-  /* 15 */ { kind: 'when', file, line: 92, column: 10, text: 'node in joined', reason: 'the node is not a member, and the kill would hit it when it joins' },
-  /* 16 */ { kind: 'when', file, line: 93, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
-  /* 17 */ { kind: 'assign', file, line: 94, column: 5, text: 'killing := killing + { node }', field: 'killing' },
-  /* 18 */ { kind: 'if', file, line: 99, column: 8, text: 'size(reloaders) < mostReloads' },
-  /* 19 */ { kind: 'assign', file, line: 100, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
-  /* 20 */ { kind: 'if', file, line: 113, column: 8, text: 'mode == Immediate' },
-  /* 21 */ { kind: 'if', file, line: 115, column: 15, text: 'proposal != None' },
-  /* 22 */ { kind: 'when', file, line: 126, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
-  /* 23 */ { kind: 'assign', file, line: 127, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
-  /* 24 */ { kind: 'when', file, line: 128, column: 10, text: 'proposal is Some(open) and open.client != client', reason: 'no other client has proposed a shutdown' },
-  /* 25 */ { kind: 'when', file, line: 128, column: 37, text: 'open.client != client', reason: 'no other client has proposed a shutdown' },
-  /* 26 */ { kind: 'assign', file, line: 129, column: 5, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
-  /* 27 */ { kind: 'when', file, line: 136, column: 10, text: 'proposal is Some(open) and client in open.silent', reason: 'it was not asked, or has replied' },
-  /* 28 */ { kind: 'when', file, line: 136, column: 37, text: 'client in open.silent', reason: 'it was not asked, or has replied' },
-  /* 29 */ { kind: 'where', file, line: 144, column: 24, text: 'open.client == client' },
-  /* 30 */ { kind: 'when', file, line: 159, column: 10, text: 'proposal is Some(open)', reason: 'it is cancelled with the proposal' },
+  /* 0 */ { kind: 'when', file: 'spec/corosync/config-version.mu', line: 37, column: 10, text: 'admission == Unchecked and configVersion != 0 and version > configVersion', reason: 'this node may stay' },
+  /* 1 */ { kind: 'assign', file: 'spec/corosync/config-version.mu', line: 38, column: 5, text: 'admission := Refused', field: 'admission' },
+  /* 2 */ { kind: 'assign', file, line: 164, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
+  /* 3 */ { kind: 'when', file, line: 165, column: 10, text: 'proposal is Some(open)', reason: 'no decision is pending' },
+  /* 4 */ { kind: 'assign', file, line: 177, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 5 */ { kind: 'if', file, line: 178, column: 8, text: 'open.silent == {}' },
+  /* 6 */ { kind: 'if', file, line: 183, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 7 */ { kind: 'assign', file, line: 192, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 8 */ { kind: 'when', file, line: 199, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 9 */ { kind: 'assign', file, line: 200, column: 5, text: 'departing := true', field: 'departing' },
+  /* 10 */ { kind: 'assign', file, line: 75, column: 5, text: 'joined := members', field: 'joined' },
+  /* 11 */ { kind: 'if', file, line: 76, column: 8, text: 'admission == Refused' },
+  /* 12 */ { kind: 'when', file: 'spec/corosync/config-version.mu', line: 32, column: 10, text: 'service == cmapService', reason: 'another service has its turn' },
+  /* 13 */ { kind: 'when', file: 'spec/corosync/config-version.mu', line: 46, column: 10, text: 'service == cmapService and admission == Unchecked and size(joined) > 1', reason: 'it is not the first comparison' },
+  /* 14 */ { kind: 'assign', file: 'spec/corosync/config-version.mu', line: 47, column: 5, text: 'admission := Admitted', field: 'admission' },
+  /* 15 */ { kind: 'when', file: 'spec/corosync/config-version.mu', line: 52, column: 10, text: 'version != configVersion', reason: 'the version is unchanged' },
+  /* 16 */ { kind: 'assign', file: 'spec/corosync/config-version.mu', line: 53, column: 5, text: 'configVersion := version', field: 'configVersion' },
+  /* 17 */ { kind: 'if', file, line: 84, column: 12, text: 'peer == self' },
+  /* 18 */ { kind: 'assign', file, line: 84, column: 27, text: 'killing := killing - { node }', field: 'killing' },
+  /* 19 */ { kind: 'if', file, line: 85, column: 12, text: 'node == self' },
+  /* 20 */ { kind: 'if', file, line: 89, column: 12, text: 'peer == self' },
+  /* 21 */ { kind: 'if', file, line: 94, column: 12, text: 'peer == self' },
+  /* 22 */ { kind: 'assign', file, line: 94, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
+  /* 23 */ { kind: 'where', file, line: 97, column: 46, text: 'not reloaded' },
+  /* 24 */ { kind: 'when', file, line: 104, column: 10, text: 'node in joined', reason: 'the node is not a member, and the kill would hit it when it joins' },
+  /* 25 */ { kind: 'when', file, line: 105, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
+  /* 26 */ { kind: 'assign', file, line: 106, column: 5, text: 'killing := killing + { node }', field: 'killing' },
+  /* 27 */ { kind: 'if', file, line: 111, column: 8, text: 'size(reloaders) < mostReloads' },
+  /* 28 */ { kind: 'assign', file, line: 112, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
+  /* 29 */ { kind: 'if', file, line: 125, column: 8, text: 'mode == Immediate' },
+  /* 30 */ { kind: 'if', file, line: 127, column: 15, text: 'proposal != None' },
+  /* 31 */ { kind: 'when', file, line: 138, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
+  /* 32 */ { kind: 'assign', file, line: 139, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
+  /* 33 */ { kind: 'when', file, line: 140, column: 10, text: 'proposal is Some(open) and open.client != client', reason: 'no other client has proposed a shutdown' },
+  /* 34 */ { kind: 'when', file, line: 140, column: 37, text: 'open.client != client', reason: 'no other client has proposed a shutdown' },
+  /* 35 */ { kind: 'assign', file, line: 141, column: 5, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
+  /* 36 */ { kind: 'when', file, line: 148, column: 10, text: 'proposal is Some(open) and client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 37 */ { kind: 'when', file, line: 148, column: 37, text: 'client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 38 */ { kind: 'where', file, line: 156, column: 24, text: 'open.client == client' },
+  /* 39 */ { kind: 'when', file, line: 171, column: 10, text: 'proposal is Some(open)', reason: 'it is cancelled with the proposal' },
 ]
 
 const rules: Rules<CfgConfig, CfgState> = {
@@ -644,6 +751,8 @@ const rules: Rules<CfgConfig, CfgState> = {
     { name: 'departing', shape: { kind: 'bool' }, durable: false },
     { name: 'killing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'reloaders', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
+    { name: 'configVersion', shape: { kind: 'int' }, durable: false },
+    { name: 'admission', shape: VersionCheckShape, durable: false },
   ],
   fresh,
   react,
@@ -652,6 +761,9 @@ const rules: Rules<CfgConfig, CfgState> = {
 
 export const Cfg: Machine<CfgConfig, CfgState, {
   hears: Regular
+    | Turn
+    | Activate
+    | ConfigVersionRead
     | Deliver
     | AskKill
     | AskReload
@@ -661,7 +773,10 @@ export const Cfg: Machine<CfgConfig, CfgState, {
     | ReplyToShutdown
     | UntrackShutdowns
     | CfgClientGone,
-  emits: ShutdownVetoed
+  emits: Hold
+    | Leave
+    | ConfigOutdated
+    | ShutdownVetoed
     | CfgAnswered
     | Multicast
     | KillOrdered
@@ -683,6 +798,9 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   receives: [],
   hears: [
     RegularShape,
+    TurnShape,
+    ActivateShape,
+    ConfigVersionReadShape,
     DeliverShape,
     AskKillShape,
     AskReloadShape,
@@ -695,6 +813,9 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   ],
   sends: [],
   emits: [
+    HoldShape,
+    LeaveShape,
+    ConfigOutdatedShape,
     ShutdownVetoedShape,
     CfgAnsweredShape,
     MulticastShape,

@@ -124,7 +124,7 @@ const Turn$ = maker<Turn>('kind', 'service')
 export type SyncPhase = 'Idle' | 'Building' | 'Turning'
 
 export interface SyncConfig {
-  /** The ids of this node's services, as in corosync: 2 is CPG, and 5 is votequorum. */
+  /** The ids of this node's services, as in corosync: 0 is cmap, 2 is CPG, and 5 is votequorum. */
   readonly services: SortedSet<number>
 }
 

@@ -116,6 +116,7 @@ export type GroupMessage =
  * participants, which is empty if all nodes take part.
  * - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
  * sender shuts down).
+ * - cmap: `ConfigVersion`, the sender's `totem.config_version`, during synchronisation or after it has `reloaded` its file.
  * - Models: `Note`, a numbered test message.
  *
  * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
@@ -174,6 +175,7 @@ export type Payload =
     readonly participants: SortedSet<NodeId>
     readonly message: GroupMessage
   }
+  | Rec & { readonly kind: 'ConfigVersion'; readonly version: number; readonly reloaded: boolean }
 
 /** Bytes, one character below U+0100 for each. */
 export type Bytes = string
@@ -511,6 +513,10 @@ export const PayloadShape: EnumShape = {
         { name: 'participants', shape: { kind: 'set', of: { kind: 'node' } } },
         { name: 'message', shape: GroupMessageShape },
       ],
+    },
+    {
+      name: 'ConfigVersion',
+      fields: [{ name: 'version', shape: { kind: 'int' } }, { name: 'reloaded', shape: { kind: 'bool' } }],
     },
   ],
 }

@@ -41,6 +41,18 @@ signal PeersChanged as "PeersAre"(peers: set<Node>)
 /// Reports an obstacle to the operator, once each time that it arises.
 signal Deferred(node: Node, obstacle: Obstacle)
 
+/// Why a nodelist must not follow another one. `Unjoined` names an added node that is not in the CIB yet.
+type UnsafeStep = SeveralNodes | Unjoined(nodes: set<Node>)
+
+/// Checks that a nodelist changes one step at a time, so that each majority of the new list meets each majority of the old one. A node
+/// that has never `joined` has no CIB, and must not take the place of one that has. A single node may add two at once.
+fn unsafeStep(before: set<Node>, now: set<Node>, joined: set<Node>): UnsafeStep? {
+  let removed = before - now
+  let most = if size(before) == 1 and removed == {} then 2 else 1
+  if size(removed) + size(now - before) > most { return Some(SeveralNodes) }
+  return if removed meets joined and not now subset joined then Some(Unjoined(now - joined)) else None
+}
+
 machine Nodelist {
   config {
     listing: Listing = Listing(dynamic: false, version: 0, ids: {})

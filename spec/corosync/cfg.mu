@@ -11,6 +11,8 @@
 /// kill hits only its target (`onlyTheTarget`, in `CfgRing`), and answers reach the client that asked (`rightAnswer`, in both).
 
 use totem/types: Multicast, Deliver, Regular
+use totem/sync: Hold
+use corosync/config-version: cmapService
 
 /// The modes of corosync_cfg_try_shutdown(3). Trackers can veto a `Vetoable` shutdown, are asked but cannot veto with `Regardless`, and
 /// are not asked with `Immediate`.
@@ -53,6 +55,10 @@ type ShutdownProposal = { client: int, mode: ShutdownMode, silent: set<int>, ref
 const mostReloads: int = 16
 
 machine Cfg {
+  config {
+    /// `totem.config_version` at the start, or 0 if the file has none. See `corosync/config-version`.
+    configVersion: int = 0
+  }
   state {
     joined: set<Node> = {}
     trackers: set<int> = {}
@@ -65,7 +71,12 @@ machine Cfg {
   }
   timer replies = 5s
 
-  on Regular(members) { joined := members }
+  on Regular(members) {
+    joined := members
+    if admission == Refused { emit Hold(service: cmapService) }
+  }
+
+  include corosync/config-version
 
   on Deliver(payload, from: peer) {
     match payload {
@@ -83,6 +94,7 @@ machine Cfg {
         if peer == self { reloaders := drop(reloaders, 1) }
       }
       ActivateCrypto => emit KeyChangeOrdered
+      ConfigVersion(version, reloaded) where not reloaded => compareVersion(peer, version)
       _ => ignore "of another service"
     }
   }

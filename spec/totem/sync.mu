@@ -29,7 +29,7 @@ signal TurnQueued as "Said"
 
 machine Sync {
   config {
-    /// The ids of this node's services, as in corosync: 2 is CPG, and 5 is votequorum.
+    /// The ids of this node's services, as in corosync: 0 is cmap, 2 is CPG, and 5 is votequorum.
     services: set<int> = { 5 }
   }
   phases Idle, Building, Turning

@@ -80,6 +80,7 @@ type GroupMessage =
 ///   participants, which is empty if all nodes take part.
 /// - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
 ///   sender shuts down).
+/// - cmap: `ConfigVersion`, the sender's `totem.config_version`, during synchronisation or after it has `reloaded` its file.
 /// - Models: `Note`, a numbered test message.
 ///
 /// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
@@ -105,6 +106,7 @@ type Payload =
   | KillNode(node: Node, reason: text)
   | ShutdownNode
   | OpenedMcast(group: text, participants: set<Node>, message: GroupMessage)
+  | ConfigVersion(version: int, reloaded: bool)
 
 /// Bytes, one character below U+0100 for each.
 opaque Bytes

@@ -18,6 +18,8 @@ export interface NodeLists {
   readonly ring: readonly (ListedNode & { readonly member: boolean })[]
   /** All configured satellites, whether or not they are attached to a ring node. */
   readonly satellites: readonly ListedNode[]
+  /** With resources: the ring nodes of the CIB. An added node is missing until it has joined. */
+  readonly joined?: readonly number[]
 }
 
 export interface ShutdownOptions extends NodeOptions {

@@ -31,6 +31,8 @@ export interface CorosyncConf {
   readonly nodes: readonly NodeConf[]
   /** `nodelist.dynamic`: the nodes of the CIB follow the nodelist. */
   readonly dynamic?: true
+  /** The paths of the keys in `resources` with which corosync resets or ends an unhealthy node. */
+  readonly guards?: readonly string[]
   readonly satellites?: SatellitesConf
   readonly quorum: QuorumConf
   readonly logging: LoggingConf
@@ -89,7 +91,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   if (quorumSection) spans.set('quorum', quorumSection.nameSpan)
   // Errors in sections that Muster nodes do not depend on are only warnings for them.
   const lenient = reader === 'Muster' ? { report: { ...report, error: report.warn }, spans } : context
-  checkUnusedSections(named, lenient)
+  const guards = checkUnusedSections(named, lenient)
   return {
     file,
     totem: conf,
@@ -97,6 +99,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
     ...(transport === 'knet' && { knet: readKnet(totem, listed) }),
     nodes,
     ...(dynamic && { dynamic }),
+    ...(guards.length > 0 && { guards }),
     ...(satellites && { satellites }),
     quorum,
     logging: readLogging(named('logging'), lenient),
@@ -109,17 +112,23 @@ function isMisspeltQuorum({ name }: ConfSection): boolean {
   return !rootWords.sections.includes(name) && nearest(name.toLowerCase(), ['quorum']) !== undefined
 }
 
-/** Checks the sections that Muster does not use, because corosync may reject them. */
-function checkUnusedSections(named: (name: string) => ConfSection[], context: Context): void {
+/** Checks the sections that Muster does not use, because corosync may reject them. Returns the `guards`. */
+function checkUnusedSections(named: (name: string) => ConfSection[], context: Context): string[] {
   rejectUnknownKeys('uidgid', named('uidgid'), uidgidWords, context.report)
   const resources = named('resources')
-  options('resources', resources, resourcesWords, context)
+  const device = options('resources', resources, resourcesWords, context).text('watchdog_device')
+  const guards = device && device !== 'off' ? ['resources.watchdog_device'] : []
+  function check(path: string, sections: readonly ConfSection[]): void {
+    const recovery = options(path, sections, watchedWords, context).text('recovery')
+    if (recovery && recovery !== 'none') guards.push(`${path}.recovery`)
+  }
   for (const name of resourcesWords.sections) {
     const watched = resources.flatMap(one => one.sections.filter(inner => inner.name === name))
-    options(`resources.${name}`, watched, watchedWords, context)
+    check(`resources.${name}`, watched)
     for (const what of watchedWords.sections) {
       const inner = watched.flatMap(one => one.sections.filter(section => section.name === what))
-      options(`resources.${name}.${what}`, inner, watchedWords, context)
+      check(`resources.${name}.${what}`, inner)
     }
   }
+  return guards
 }

@@ -121,8 +121,8 @@ export const interfaceWords: Vocabulary = {
 
 export const memberWords: Vocabulary = { keys: { memberaddr: text }, sections: [] }
 
-/** `dynamic` is Muster's own; corosync ignores it. */
-export const nodelistWords: Vocabulary = { keys: { dynamic: flag }, sections: ['node'] }
+/** These keys are Muster's own; corosync ignores them. `muster setup` gives out only ids above `highest_nodeid`. */
+export const nodelistWords: Vocabulary = { keys: { dynamic: flag, highest_nodeid: number }, sections: ['node'] }
 
 export const nodeWords: Vocabulary = {
   keys: {
@@ -146,7 +146,10 @@ export const nodeWords: Vocabulary = {
 
 const port: Kind = { ...short, least: 1 }
 /** Muster's own, like `satellite_capacity`; corosync ignores them. */
-export const satellitesWords: Vocabulary = { keys: { keyfile: text, port, capacity: number }, sections: ['satellite'] }
+export const satellitesWords: Vocabulary = {
+  keys: { keyfile: text, port, capacity: number, highest_nodeid: number },
+  sections: ['satellite'],
+}
 export const satelliteWords: Vocabulary = {
   keys: { nodeid: { ...number, least: 1 }, name: text, addr: own, port, parents: own },
   sections: [],

@@ -2,6 +2,7 @@
 
 use corosync/cfg: Cfg
 use corosync/models/cfg: CfgShutdown, CfgRing
+use corosync/models/config-version: OutdatedFile, VersionRaised
 
 /// A tracker that hangs is taken to agree.
 mutant SilenceIsConsent of Cfg on CfgShutdown {
@@ -31,4 +32,22 @@ mutant AllShutDown of Cfg on CfgRing {
 mutant KillsTheSender of Cfg on CfgRing {
   change `if node == self {` to `if peer == self {`
   caught by onlyTheTarget
+}
+
+/// Versions are not compared, as up to 0.7.0. The outdated node ends its `wait_for_all`.
+mutant IgnoresConfigVersion of Cfg on OutdatedFile {
+  change `version > configVersion` to `false`
+  caught by staysOut, uncounted
+}
+
+/// The outdated node exchanges votes until its daemon has exited.
+mutant VotesWhileExiting of Cfg on OutdatedFile {
+  change `emit Hold(service: cpgService)` to ``
+  caught by staysOut, uncounted
+}
+
+/// A running member exits because a reload has reached another one first.
+mutant ComparesOnEveryRing of Cfg on VersionRaised {
+  change `admission := Admitted` to `admission := Unchecked`
+  caught by stays
 }

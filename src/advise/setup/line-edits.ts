@@ -22,6 +22,26 @@ export function nextVersion(source: Lines): Edit[] {
   return replaced(source, 'totem.config_version', version => String(BigInt(version) + 1n))
 }
 
+/** The highest id that a removed node or satellite of this section has had, or 0. */
+export function highestRemoved({ conf, lines }: Lines, section: string): number {
+  const span = conf.spans.get(`${section}.highest_nodeid`)
+  return span ? Number(/\d+/.exec(lines[span.line - 1] ?? '')?.[0] ?? 0) : 0
+}
+
+/** Records the id of a `removed` entry in its section, unless an id that remains or is recorded is higher. */
+export function retiring(
+  source: Lines,
+  section: ConfSection,
+  removed: ConfSection,
+  id: number,
+  remaining: readonly number[],
+): Edit[] {
+  if (id < Math.max(highestRemoved(source, section.name), ...remaining)) return []
+  const path = `${section.name}.highest_nodeid`
+  if (source.conf.spans.has(path)) return replaced(source, path, () => String(id))
+  return [inserted(source, section.nameSpan.line, [`${indentOf(source, removed.nameSpan.line)}highest_nodeid: ${id}`])]
+}
+
 /** Changes the number that is in effect for a key, if the file has that key. */
 export function replaced({ conf, lines }: Lines, path: string, change: (digits: string) => string): Edit[] {
   const span = conf.spans.get(path)

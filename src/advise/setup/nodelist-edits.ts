@@ -3,7 +3,17 @@ import type { CorosyncConf, NodeConf } from '../../formats/corosync-conf.ts'
 import { report } from '../../formats/report.ts'
 import { unknownName, WrongRequest } from '../../policy/wrong-request.ts'
 import type { Edit } from '../corosync/edit.ts'
-import { indentOf, inserted, joined, type Lines, nextVersion, replaced, withoutSection } from './line-edits.ts'
+import {
+  highestRemoved,
+  indentOf,
+  inserted,
+  joined,
+  type Lines,
+  nextVersion,
+  replaced,
+  retiring,
+  withoutSection,
+} from './line-edits.ts'
 import { checkFits, type NewNode, nodeSettings } from './new-node.ts'
 
 /** A change of the nodelist, as an edit that leaves all other lines of the file as they are. */
@@ -33,7 +43,7 @@ export function withNode(conf: CorosyncConf, text: string, added: NewNode): Node
   checkFits(added, listed)
   if (conf.satellites?.nodes.some(one => one.name?.toLowerCase() === added.name.toLowerCase()))
     throw new WrongRequest(`there is already a satellite ${added.name}`)
-  const node = { id: nextId(conf), name: added.name, address: added.addresses[0] as string, votes: 1 }
+  const node = { id: nextId(source), name: added.name, address: added.addresses[0] as string, votes: 1 }
   const [outer, inner] = [last, last.keys[0] as ConfKey].map(one => indentOf(source, one.nameSpan.line))
   const keys = Object.entries(nodeSettings(added, node.id, [...linksOf(last).keys()]))
   const section = [`${outer}node {`, ...keys.map(([key, value]) => `${inner}${key}: ${value}`), `${outer}}`]
@@ -47,7 +57,11 @@ export function withoutNode(conf: CorosyncConf, text: string, name: string): Nod
   const at = conf.nodes.findIndex(one => nameOf(one).toLowerCase() === name.toLowerCase())
   const node = conf.nodes[at] ?? unknownName('node', name, conf.nodes.map(nameOf))
   if (conf.nodes.length === 1) throw new WrongRequest(`${name} is the only node`)
-  return changed(source, node, conf.nodes.toSpliced(at, 1), withoutSection(source, source.nodes[at] as ConfSection))
+  const section = source.nodes[at] as ConfSection
+  const ids = writtenIds(conf)
+  const remaining = ids.filter(id => id !== node.id)
+  const retired = ids.includes(node.id) ? retiring(source, source.nodelist, section, node.id, remaining) : []
+  return changed(source, node, conf.nodes.toSpliced(at, 1), joined([withoutSection(source, section), ...retired]))
 }
 
 export function nameOf({ name, address }: Pick<NodeConf, 'name' | 'address'>): string {
@@ -69,10 +83,16 @@ function linksOf({ keys }: ConfSection): ReadonlyMap<number, string> {
   return new Map(links.map(({ name, value }) => [Number(name[4]), value] as const).sort(([a], [b]) => a - b))
 }
 
-/** Gaps are not filled, since the CIB may still have the node that had such an id. */
-function nextId({ nodes, satellites, spans }: CorosyncConf): number {
-  const taken = new Set([...nodes, ...(satellites?.nodes ?? [])].map(one => one.id))
-  let id = 1 + Math.max(0, ...nodes.flatMap((one, i) => (spans.has(`nodelist.node.${i}.nodeid`) ? [one.id] : [])))
+/** The other ids are derived from addresses. */
+function writtenIds({ nodes, spans }: CorosyncConf): number[] {
+  return nodes.flatMap((one, i) => (spans.has(`nodelist.node.${i}.nodeid`) ? [one.id] : []))
+}
+
+/** No id is used again, since a stored CIB may still have the node that had it. */
+function nextId(source: Source): number {
+  const { conf } = source
+  const taken = new Set([...conf.nodes, ...(conf.satellites?.nodes ?? [])].map(one => one.id))
+  let id = 1 + Math.max(highestRemoved(source, 'nodelist'), ...writtenIds(conf))
   while (taken.has(id)) id++
   return id
 }

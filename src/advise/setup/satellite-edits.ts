@@ -2,7 +2,7 @@ import { type ConfSection, parseConf } from '../../formats/conf-tree.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { report } from '../../formats/report.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
-import { indentOf, inserted, joined, nextVersion, withoutSection } from './line-edits.ts'
+import { highestRemoved, indentOf, inserted, joined, nextVersion, retiring, withoutSection } from './line-edits.ts'
 import { checkFits, type NewNode } from './new-node.ts'
 import { type NodelistEdit, nameOf } from './nodelist-edits.ts'
 
@@ -18,10 +18,14 @@ export function withSatellite(conf: CorosyncConf, text: string, added: NewNode):
     added,
     others.map(one => ({ name: nameOf(one), addresses: [one.address] })),
   )
-  // Gaps are not filled, since the CIB may still have the satellite that had such an id.
-  let id = Math.max(firstId, ...(conf.satellites?.nodes ?? []).map(one => one.id + 1))
-  while (others.some(one => one.id === id)) id++
   const source = { conf, lines: text.split('\n') }
+  // No id is used again, since a stored CIB may still have the satellite that had it.
+  let id = Math.max(
+    firstId,
+    highestRemoved(source, 'satellites') + 1,
+    ...(conf.satellites?.nodes ?? []).map(one => one.id + 1),
+  )
+  while (others.some(one => one.id === id)) id++
   const { sections } = parseConf(text, report(conf.file))
   const step = indentOf(source, sections.find(one => one.name === 'nodelist')?.sections[0]?.nameSpan.line ?? 0)
   const keys = [`nodeid: ${id}`, `name: ${added.name}`, `addr: ${address}`].map(one => step + one)
@@ -39,9 +43,11 @@ export function withoutSatellite(conf: CorosyncConf, text: string, name: string)
   const found = conf.satellites?.nodes.find(one => nameOf(one).toLowerCase() === name.toLowerCase())
   if (!found) return undefined
   const source = { conf, lines: text.split('\n') }
-  const section = parseConf(text, report(conf.file))
-    .sections.flatMap(one => (one.name === 'satellites' ? one.sections : []))
-    .find(one => one.nameSpan.line === found.line) as ConfSection
-  const edit = joined([withoutSection(source, section), ...nextVersion(source)])
+  const isFound = (one: ConfSection) => one.nameSpan.line === found.line
+  const list = parseConf(text, report(conf.file)).sections.find(one => one.sections.some(isFound)) as ConfSection
+  const section = list.sections.find(isFound) as ConfSection
+  const remaining = conf.satellites?.nodes.filter(one => one !== found).map(one => one.id) ?? []
+  const retired = retiring(source, list, section, found.id, remaining)
+  const edit = joined([withoutSection(source, section), ...retired, ...nextVersion(source)])
   return { node: { ...found, votes: 0 }, edit, notes: [] }
 }

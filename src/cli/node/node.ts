@@ -38,7 +38,7 @@ import { protectFromLoad } from '../shared/real-time.ts'
 import { withDefaults } from './installed.ts'
 import { findLocalNode } from './local-node.ts'
 import type { NodeOptions } from './options.ts'
-import { sharedName } from './refusals.ts'
+import { sharedName, unenforcedGuard } from './refusals.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { satellitesOf } from './satellites.ts'
 import { optimiseForTraffic } from './v8-tuning.ts'
@@ -129,6 +129,8 @@ function servicesOf(options: NodeOptions, conf: CorosyncConf): Services | { read
   if (satelliteList && 'wrong' in satelliteList) return { wrong: satelliteList.wrong.join('\nmuster node: ') }
   const watchdog = watchdogOf(options, conf)
   if (watchdog && 'wrong' in watchdog) return watchdog
+  const unenforced = unenforcedGuard(conf, watchdog !== undefined)
+  if (unenforced !== undefined) return { wrong: unenforced }
   const namesake = options.cib === undefined ? undefined : sharedName(conf)
   if (namesake !== undefined) return { wrong: namesake }
   return { views, satelliteList, watchdog }

@@ -99,6 +99,15 @@ export function sharedName(conf: CorosyncConf): string | undefined {
   return `${positionOf(conf, `nodelist.node.${second}.name`)}: two nodes are called ${names[second]}; with resources, each needs its own name`
 }
 
+/** Refuses the options with which corosync guards the machine, since a Muster node would give no such protection. */
+export function unenforcedGuard(conf: CorosyncConf, hasWatchdog: boolean): string | undefined {
+  const device = 'resources.watchdog_device'
+  const path = conf.guards?.find(one => one !== device || !hasWatchdog)
+  if (path === undefined) return undefined
+  const remedy = path === device ? 'give the device to --watchdog or to sbd, or write off' : 'remove it, or write none'
+  return `${positionOf(conf, path)}: Muster does not enforce ${path}; ${remedy}`
+}
+
 function inTwoSteps(what: string): string {
   return `remove ${what} with one reload, and add it with the next`
 }

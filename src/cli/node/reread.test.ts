@@ -90,3 +90,12 @@ test.each([
 ])('is refused: %#', async (before, after, resources, why) => {
   expect(await reread(before, after, { resources })).toMatchObject({ refused: expect.stringMatching(why) })
 })
+
+test.each([
+  ['watchdog_device: /dev/watchdog', 'resources.watchdog_device'],
+  ['system {\nmemory_used {\nmax: 80\nrecovery: reboot\n}\n}', 'resources.system.memory_used.recovery'],
+  ['watchdog_device: off', undefined],
+])('a protection that Muster does not give is refused: %j', async (lines, path) => {
+  const read = await reread(udpu(1, 2), `${udpu(1, 2)}resources {\n${lines}\n}\n`)
+  expect('refused' in read ? /does not enforce (\S+);/.exec(read.refused)?.[1] : undefined).toBe(path)
+})

@@ -11,7 +11,7 @@ import { type Log, usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { membersOf } from '../shared/load-cib.ts'
-import { newLinkError, refusedChange } from './refusals.ts'
+import { newLinkError, refusedChange, unenforcedGuard } from './refusals.ts'
 import { satellitesOf } from './satellites.ts'
 import { unsafeForWatchdog } from './watchdog.ts'
 import { wireOf } from './wire.ts'
@@ -63,6 +63,7 @@ async function reread(running: Running, current: LoadedConf<Nodes>, given: strin
   const read = loaded({ conf, text }, await addressesOf(current, conf, overKnet ? wire : undefined), wire)
   const refused =
     refusedChange(current, read, running) ??
+    unenforcedGuard(conf, running.watchdog) ??
     (running.watchdog ? unsafeForWatchdog(conf) : undefined) ??
     running.objection(conf, read.nodes.addresses)
   if (refused !== undefined) return { refused }

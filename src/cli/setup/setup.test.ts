@@ -127,6 +127,15 @@ test('the first CIB follows the nodes and keeps its comments, and the key stays'
   })
 })
 
+test('the id of a removed node or satellite is not given out again', async () => {
+  const { setup, read } = machine()
+  await setup(three)
+  const lines = ['remove c', 'add d=192.0.2.4', 'remove d', 'add e=192.0.2.5']
+  for (const line of [...lines, 'add --satellite s=192.0.2.8', 'remove s', 'add --satellite t=192.0.2.9'])
+    expect((await setup(line)).status).toBe(0)
+  expect(read(conf).match(/(?<= nodeid: )\d+/g)).toEqual(['1', '2', '5', '102'])
+})
+
 test('a change that makes a split brain possible needs --force', async () => {
   const original = handwritten(1, '\twait_for_all: 0\n', nodeText('a', 1) + nodeText('b', 2) + nodeText('c', 3))
   const { setup, read } = machine({ [conf]: original })
@@ -160,5 +169,8 @@ test('satellites are added and removed, and every other line of the file stays',
   expect((await inPlace('remove s1')).stdout).toMatch(/disable --now muster-satellite\n.*muster satellite remove s1/s)
   await inPlace('remove s2')
   const unversioned = (text: string) => text.replace(/config_version: \d+/, '')
-  expect([unversioned(read(conf)), read(cib)]).toEqual([`${unversioned(before)}\nsatellites {\n}\n`, firstCib])
+  expect([unversioned(read(conf)), read(cib)]).toEqual([
+    `${unversioned(before)}\nsatellites {\n  highest_nodeid: 102\n}\n`,
+    firstCib,
+  ])
 })

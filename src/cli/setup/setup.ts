@@ -1,14 +1,21 @@
 import path from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import type { ConfFinding } from '../../advise/corosync/finding.ts'
 import { type Review, reviewOf } from '../../advise/setup/review.ts'
+import { listNodes } from '../../client/index.ts'
 import { shellWord } from '../../core/shell.ts'
 import { clearProgress } from '../../explore-runner/explore-models.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { listed, wrapped } from '../../report/check-text.ts'
+import { systemFolders } from '../../runtime/control/state-folder.ts'
+import { whyNotOneStep } from '../../runtime/resources/nodelist-steps.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exists, writeAll } from './files.ts'
 import { stepsText } from './next-steps.ts'
 import { changedCluster, newCluster, type Plan } from './plans.ts'
+
+const answerMs = 5000
 
 interface SetupOptions {
   readonly name?: string
@@ -33,7 +40,7 @@ export function remove(name: string, options: SetupOptions): Promise<number> {
   return setUp(options, root => changedCluster(root, 'remove', name))
 }
 
-/** Drafts the files, checks them, and only then writes them. It contacts no node. */
+/** Drafts the files, checks them, and only then writes them. It contacts no other machine. */
 async function setUp(options: SetupOptions, planOf: (root: string) => Plan | Promise<Plan>): Promise<number> {
   try {
     return await carryOut(await planOf(path.resolve(options.root)), options)
@@ -45,13 +52,15 @@ async function setUp(options: SetupOptions, planOf: (root: string) => Plan | Pro
   }
 }
 
-async function carryOut(plan: Plan, { force, dryRun }: SetupOptions): Promise<number> {
+async function carryOut(plan: Plan, { root, force, dryRun }: SetupOptions): Promise<number> {
   const taken = plan.before ? [] : plan.drafts.map(one => one.file).filter(exists)
   if (taken.length > 0 && !force)
     return declined(
       `${listed(taken)} ${taken.length > 1 ? 'exist' : 'exists'}. muster setup add and remove change a cluster's nodes; ` +
         '--force starts over with a new key, and keeps backups',
     )
+  const unsafe = plan.before && !force ? await whyNotReloadable(root, plan.conf) : undefined
+  if (unsafe !== undefined) return declined(unsafe)
   const review = await reviewOf(plan.conf)
   const known = plan.before && review.problems.length > 0 ? (await reviewOf(plan.before)).problems : []
   clearProgress()
@@ -63,6 +72,18 @@ async function carryOut(plan: Plan, { force, dryRun }: SetupOptions): Promise<nu
   if (dryRun) print(['', 'Dry run: nothing was written.'])
   else print(['', ...writeAll(plan.drafts), '', 'Next, on this machine:', ...stepsText(plan.steps)])
   return 0
+}
+
+/** Predicts the answer of this machine's node to a reload. Without a running node, only that reload can check the change. */
+async function whyNotReloadable(root: string, conf: CorosyncConf): Promise<string | undefined> {
+  const socket = path.resolve(path.join(root, systemFolders.node, 'control'))
+  const running = await Promise.race([
+    listNodes({ socket }).catch(() => undefined),
+    setTimeout(answerMs, undefined, { ref: false }),
+  ])
+  const now = conf.nodes.map(one => one.id)
+  const before = running?.ring.map(one => one.node) ?? []
+  return running?.joined && whyNotOneStep(before, now, running.joined)
 }
 
 function reviewText({ conf, before, notes }: Plan, { survival, problems, proved, undecided }: Review): string[] {

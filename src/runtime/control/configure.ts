@@ -35,7 +35,7 @@ export function machineConfigs(
   speaking: Speaking = 'Synchronised',
   promises: Promises = 'Manual',
   views?: ViewGroups,
-): Readonly<Record<'Evs' | 'Totempg' | 'Sync' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>> {
+): Readonly<Record<'Evs' | 'Totempg' | 'Sync' | 'Cfg' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>> {
   const { totem, quorum, nodes } = conf
   const participants = views?.participants ? setOf(views.participants) : null
   const groups = (views?.groups ?? []).map(name => latin1(groupBytes(name) as Buffer))
@@ -59,7 +59,8 @@ export function machineConfigs(
       answersStaleJoins: false,
     },
     Totempg: { wire: true, netmtu: packetSize(conf) },
-    Sync: { services: setOf([2, 5]) },
+    Sync: { services: setOf([0, 2, 5]) },
+    Cfg: { configVersion: totem.configVersion ?? 0 },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },
     Votequorum: {

@@ -1,4 +1,5 @@
 import type { KillOrdered, ReloadOrdered, ShutdownAnnounced, ShutdownVetoed } from '../../../gen/corosync/cfg.ts'
+import type { ConfigOutdated } from '../../../gen/corosync/config-version.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -28,6 +29,16 @@ export function cfgService({ daemon, sendSignal, activateKey, runsResources }: C
 
   function kill({ from, reason }: KillOrdered): void {
     log('killed', `killed by node ${from}: ${JSON.stringify(reason)}`, 'error')
+    exit()
+  }
+
+  function stayOut({ own, newer, at }: ConfigOutdated): void {
+    const versions = `its config_version is ${own}, and that of node ${at} is ${newer}`
+    log('killed', `corosync.conf is outdated: ${versions}; copy that node's file, and start this node again`, 'error')
+    exit()
+  }
+
+  function exit(): void {
     if (runsResources)
       log(
         'killed',
@@ -45,6 +56,7 @@ export function cfgService({ daemon, sendSignal, activateKey, runsResources }: C
       last = last.then(activateKey)
     },
     KillOrdered: signal => kill(signal as KillOrdered),
+    ConfigOutdated: signal => stayOut(signal as ConfigOutdated),
     ShutdownOrdered: () => soon(daemon.leave),
     ShutdownAnnounced: signal =>
       log('shutdown', `node ${(signal as ShutdownAnnounced).node} is shut down by an operator`),

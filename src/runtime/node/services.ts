@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
+import { rec } from '../../core/value.ts'
 import { createEventLogger, type Status } from '../control/event-log.ts'
 import { metricsText } from '../control/metrics.ts'
 import { type Configuration, type Reloader, reloader } from '../control/reload.ts'
@@ -22,6 +23,7 @@ import { withTools } from '../pacemaker-tools/service.ts'
 import type { Member } from '../resources/cluster.ts'
 import { whyNotRenamed } from '../resources/introductions.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
+import { joinedNodes, whyNotOneStep } from '../resources/nodelist-steps.ts'
 import { type DeliveryOptions, deliveryService } from '../resources/planning/deliveries.ts'
 import { whyNotUnlisted } from '../resources/remote/nodes.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
@@ -70,7 +72,12 @@ export function ringNode(parts: NodeParts, { watchdog, configuration }: Watchdog
     status: votes,
     fixedVotes,
   })
-  const reloads =
+  function whyNotListed({ listing }: Nodes): string | undefined {
+    const joined = joinedNodes(node, host.state())
+    const before = reloads?.source().conf.nodes.map(one => one.id) ?? []
+    return joined && whyNotOneStep(before, listing.ids.items, joined)
+  }
+  const reloads: Reloader | undefined =
     configuration &&
     reloader({
       configuration,
@@ -79,10 +86,12 @@ export function ringNode(parts: NodeParts, { watchdog, configuration }: Watchdog
       command: quorum.command,
       witness: host.witness,
       objection: next =>
+        whyNotListed(next) ??
         whyNotUnlisted(node, host.state(), next.satellites?.file, parent?.listing().file) ??
         whyNotRenamed(node, host.state(), nodelistOf(next).names),
       relist: (nodes, next, keys) => {
         parts.describer?.reloaded(next, keys)
+        host.sendSignal(rec({ kind: 'ConfigVersionRead', version: nodes.listing.version }))
         peers.relist(nodes)
         if (nodes.satellites) parent?.relist(nodes.satellites)
       },
@@ -108,7 +117,10 @@ export const configuration: NodeService = ({ node, daemon, host, parent, reloads
   if (!reloads) return []
   const { reload, source } = reloads
   const requests: Service['requests'] = {
-    nodes: () => nodeLists(source().conf.nodes, (daemon.status() as Status).members ?? [], parent?.listing()),
+    nodes: () => {
+      const members = (daemon.status() as Status).members ?? []
+      return nodeLists(source().conf.nodes, members, parent?.listing(), joinedNodes(node, host.state()))
+    },
     cmap: async ({ prefix }) => {
       const { keysAnswer, keysOfFile } = await import('../ipc/cmap/json.ts')
       return keysAnswer(keysOfFile(source(), node.self), prefix)

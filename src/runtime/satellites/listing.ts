@@ -20,6 +20,7 @@ export function nodeLists(
   ring: readonly Pick<SatelliteConf, 'id' | 'name'>[],
   members: readonly NodeId[],
   listing: Listing | undefined,
+  joined?: readonly NodeId[],
 ): Json {
   const named = ({ id, name }: Pick<SatelliteConf, 'id' | 'name'>) => ({
     node: id,
@@ -28,6 +29,7 @@ export function nodeLists(
   const unlisted = members.filter(id => !ring.some(one => one.id === id)).map(id => ({ id }))
   return {
     ring: [...ring, ...unlisted].map(one => ({ ...named(one), member: members.includes(one.id) })),
+    ...(joined && { joined: [...joined] }),
     satellites: [...(listing?.file.satellites.values() ?? [])].map(named),
   }
 }

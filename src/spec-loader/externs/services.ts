@@ -3,6 +3,7 @@ import { Unsendable } from '../../formats/totem/bytes.ts'
 import type { ServiceMessage, SyncMessage, VotequorumReconfigure } from '../../formats/totem/messages.ts'
 import { bytesOfLatin1, decodeGroupMessage, encodeGroupMessage, latin1 } from '../../formats/totem/payload.ts'
 import { decodeService, decodeSync, encodeService, encodeSync } from '../../formats/totem/service.ts'
+import { versionMessage, versionPayloads } from './config-version.ts'
 import { groupMcastText, readGroupMcast } from './cpg-mcast.ts'
 import { cpgMessage, cpgPayloads } from './cpg-messages.ts'
 import { provideShipped } from './provide.ts'
@@ -91,6 +92,8 @@ function encoded(payload: Any): string {
       return service({ kind: 'CfgReload' })
     case 'ActivateCrypto':
       return service({ kind: 'CfgReconfigureCrypto', phase: activate })
+    case 'ConfigVersion':
+      return service(versionMessage(payload.version, payload.reloaded))
     case 'ServiceBuild':
       return sync({ kind: 'SyncServiceBuild', ring: payload.ring, services: [...payload.services] })
     case 'Barrier':
@@ -173,6 +176,8 @@ function servicePayload(message: ServiceMessage): Value[] {
       return [rec({ kind: 'ReloadConfig' })]
     case 'CfgReconfigureCrypto':
       return message.phase === activate ? [rec({ kind: 'ActivateCrypto' })] : []
+    case 'CmapMcast':
+      return versionPayloads(message)
     case 'CpgMcast':
       return message.group.startsWith(viewPrefix) ? viewPayloads(message) : cpgPayloads(message)
     default:
