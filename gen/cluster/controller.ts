@@ -410,7 +410,7 @@ import {
   underDeadman,
   withoutTicket,
 } from '../cluster/ticket-loss.ts'
-import { type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
+import { type FencingDue, FencingDueShape, type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
 import { $hashes } from '../hashes.ts'
 import {
   type Cib,
@@ -593,6 +593,7 @@ const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const Dismiss$ = maker<Directive>('kind')
 const FencedAlive$ = maker<FencedAlive>('kind')
+const FencingDue$ = maker<FencingDue>('kind', 'ring', 'nodes')
 const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
 const PseudoAction$ = maker<StepCommand>('kind')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
@@ -1343,7 +1344,7 @@ function onStartupTimeout(x: ControllerWork): void {
   // only the member with the lowest id sends this
   if (!x.asked(
     339,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:238:18'),
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:239:18'),
   )) return x.refuse(339)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
@@ -2548,6 +2549,7 @@ function updateQuorum(x: ControllerWork): void {
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
+  reportFencingDue(x)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -2939,11 +2941,11 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
                 barredWithoutPlan(state.replica.cluster.cib, it)
             : it === null
                 ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-                : unmatched('spec/cluster/controller/fencing.mu:77:20'),
+                : unmatched('spec/cluster/controller/fencing.mu:78:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:84:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:85:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
@@ -2957,10 +2959,10 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(109, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(110, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:94:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:95:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
-  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:97:30')))
+  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:98:30')))
   if (x.asked(111, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
@@ -2982,6 +2984,22 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
+/** Tells the groups with views for which nodes they must wait. (spec/cluster/controller/fencing.mu) */
+function reportFencingDue(x: ControllerWork): void {
+  const { state } = x
+  const cib = state.replica.cluster.cib
+  const unclean = setOf<NodeId>(
+    pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
+      ([n, h]) => !isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/fencing.mu:121:85'))
+    ).map(([n, h]) => n),
+  )
+  x.emit(FencingDue$({
+    kind: 'FencingDue',
+    ring: state.ring,
+    nodes: size(unclean) !== 0 && optionsOf(cib).fencing ? unclean : emptySet<NodeId>(),
+  }))
+}
+
 /** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/fencing.mu) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
@@ -2989,10 +3007,10 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   if (!x.asked(
     114,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:119:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:127:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:121:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:129:13')
   finish(
     x,
     setOf<number>(
@@ -3021,7 +3039,7 @@ function reportFenced(x: ControllerWork): void {
     setHostState(
       x,
       h,
-      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:139:32')),
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:147:32')),
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
@@ -3231,6 +3249,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   }
   probeInherited(x)
   awaitSatellites(x, size(changed) !== 0)
+  reportFencingDue(x)
   afterEvent(x)
 }
 
@@ -3253,22 +3272,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       144,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:134:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:135:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
-        'spec/cluster/controller/requests.mu:135:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:136:36'),
+        'spec/cluster/controller/requests.mu:136:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:138:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:136:9',
+          'spec/cluster/controller/requests.mu:137:9',
         ),
       })
     } else if (x.asked(145, has(keysOf(state.reports), n))) {
@@ -3277,10 +3296,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:142:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:142:48').own,
           ),
-          'spec/cluster/controller/requests.mu:141:9',
+          'spec/cluster/controller/requests.mu:142:9',
         ),
       })
     }
@@ -3293,7 +3312,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:147:50')] as const
           ),
         ),
       ),
@@ -4851,10 +4870,10 @@ function fencingTimeout(x: ControllerReading): number {
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:66:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:67:13').name,
     action,
     timeout: fencingTimeout(x),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:69:44'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:70:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4873,8 +4892,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:117:24'),
-    'spec/cluster/controller/requests.mu:117:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:118:24'),
+    'spec/cluster/controller/requests.mu:118:7',
   ).name !==
     name2 &&
     !has(online(x), node) &&
@@ -5182,8 +5201,8 @@ const sites: readonly Site[] = [
   /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 211, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
   /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 5, text: 'knowledge := {}', field: 'knowledge' },
   /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 231, column: 8, text: 'quorum()' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 247, column: 5, text: 'fresh := false', field: 'fresh' },
   /* 49 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5238,23 +5257,23 @@ const sites: readonly Site[] = [
   /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
   /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
   /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 36, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 45, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 8, text: 'requests == {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 92, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 93, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 98, column: 8, text: 'not alive' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 104, column: 8, text: 'alive or over == {}' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 111, column: 8, text: 'node == self' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 119, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 124, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 135, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 142, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 146, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 150, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 93, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 99, column: 8, text: 'not alive' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 105, column: 8, text: 'alive or over == {}' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 112, column: 8, text: 'node == self' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 127, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 143, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 150, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 154, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 158, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
   /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
   /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
   /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
@@ -5279,9 +5298,9 @@ const sites: readonly Site[] = [
   /* 141 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
   /* 143 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 135, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 141, column: 17, text: 'n in keys(reports)' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 8, text: 'given.hosts != before.hosts' },
   /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -5474,7 +5493,7 @@ const sites: readonly Site[] = [
   /* 336 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
   /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 338 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 8, text: 'self in keys(reports)' },
-  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 238, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 239, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
   /* 340 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
   /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
   /* 342 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
@@ -5510,8 +5529,8 @@ const sites: readonly Site[] = [
   /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
   /* 373 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
   /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 375 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'done and action != "on"' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 375 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 140, column: 8, text: 'done and action != "on"' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 140, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 378 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 379 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
@@ -5754,6 +5773,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | FencingOrdered
     | FencedAlive
     | Drain
+    | FencingDue
     | TicketStopped
     | SatellitesExpected
     | GraceRenewed
@@ -5850,6 +5870,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     FencingOrderedShape,
     FencedAliveShape,
     DrainShape,
+    FencingDueShape,
     TicketStoppedShape,
     SatellitesExpectedShape,
     GraceRenewedShape,

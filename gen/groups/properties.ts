@@ -75,10 +75,12 @@ import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape 
  * `staysOut`).
  * - VS5: views are installed only with quorum, and each continues the latest one (`primary`, `overlaps`, `advances`, `fromTheLast`).
  * - VS6: messages flow only while a view is open (installed, with no ring change, block or eviction since), and none is lost silently
- * (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`).
+ * (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`). The last messages of a view may instead directly precede
+ * the process's next view.
  * - VS7, VS8: a process sees all membership events in one order, even if quorum is reported separately (`oneView`, `inOrder`).
  * - VS9: if one node considers another foreign (dirty, and in another part), the reverse holds too (`symmetric`).
  * - VS10: a process must discard its state only for a later view of its own lineage, or by an administrator's choice (`keepsState`).
+ * - VS11: the processes that continue from a view receive every message that any process receives in it (`reachesSurvivors`).
  */
 
 const file = 'spec/groups/properties.mu'
@@ -104,6 +106,7 @@ export type GroupHistory = Rec & {
   readonly along: SortedMap<NodeId, SortedSet<NodeId>>
   readonly open: SortedSet<NodeId>
   readonly quorate: SortedSet<NodeId>
+  readonly finishing: SortedSet<NodeId>
   readonly dirty: SortedMap<Member, ViewId>
   readonly evicted: SortedMap<Member, ViewId>
   readonly received: SortedMap<NodeId, List<Message>>
@@ -157,6 +160,7 @@ export const GroupHistoryShape: RecordShape = {
     { name: 'along', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'open', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'quorate', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'finishing', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'dirty', shape: { kind: 'map', key: MemberShape, of: ViewIdShape } },
     { name: 'evicted', shape: { kind: 'map', key: MemberShape, of: ViewIdShape } },
     { name: 'received', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: MessageShape } } },
@@ -172,6 +176,7 @@ const GroupHistory$ = maker<GroupHistory>(
   'along',
   'open',
   'quorate',
+  'finishing',
   'dirty',
   'evicted',
   'received',
@@ -195,6 +200,7 @@ export function forget(h: GroupHistory, node: NodeId): GroupHistory {
   let h2: GroupHistory = h
   h2 = alter(h2, {
     open: without(h2.open, setOf<NodeId>([node])),
+    finishing: without(h2.finishing, setOf<NodeId>([node])),
     last: dropKeys(h2.last, setOf<NodeId>([node])),
     along: dropKeys(h2.along, setOf<NodeId>([node])),
     received: dropKeys(h2.received, setOf<NodeId>([node])),
@@ -233,6 +239,7 @@ function freshOfSynchrony(): SynchronyState {
             along: emptyMap<NodeId, SortedSet<NodeId>>(),
             open: emptySet<NodeId>(),
             quorate: emptySet<NodeId>(),
+            finishing: emptySet<NodeId>(),
             dirty: emptyMap<Member, ViewId>(),
             evicted: emptyMap<Member, ViewId>(),
             received: emptyMap<NodeId, List<Message>>(),
@@ -279,9 +286,9 @@ function onFilterTransitional(x: SynchronyWork, { members }: FilterTransitional,
       put(
         state.groups,
         group,
-        alter(valueAt(state.groups, group, '79:7'), {
+        alter(valueAt(state.groups, group, '84:7'), {
           along: put(
-            valueAt(state.groups, group, '79:7').along,
+            valueAt(state.groups, group, '84:7').along,
             node,
             intersect(get(h.along, node) ?? emptySet<NodeId>(), union(members, setOf<NodeId>([node]))),
           ),
@@ -294,10 +301,14 @@ function onFilterTransitional(x: SynchronyWork, { members }: FilterTransitional,
 function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId): void {
   const { state } = x
   const h = historyOf(x, group)
-  state.groups = x.wrote(15, put(state.groups, group, h))
+  x.assert(15, 'receivesWhenOpen', !has(h.finishing, node) || event.kind === 'Installs')
+  state.groups = x.wrote(
+    16,
+    put(state.groups, group, alter(h, { finishing: without(h.finishing, setOf<NodeId>([node])) })),
+  )
   if (event.kind === 'Nodes') {
     state.groups = x.wrote(
-      16,
+      17,
       put(
         state.groups,
         group,
@@ -307,43 +318,43 @@ function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId
   } else if (event.kind === 'QuorumIs') {
     const { quorate: yes } = event
     state.groups = x.wrote(
-      17,
+      18,
       put(
         state.groups,
         group,
-        alter(valueAt(state.groups, group, '88:24'), {
+        alter(valueAt(state.groups, group, '95:24'), {
           quorate: yes ? union(h.quorate, setOf<NodeId>([node])) : without(h.quorate, setOf<NodeId>([node])),
         }),
       ),
     )
   } else if (event.kind === 'Blocks') {
     state.groups = x.wrote(
-      18,
+      19,
       put(
         state.groups,
         group,
-        alter(valueAt(state.groups, group, '89:20'), { open: without(h.open, setOf<NodeId>([node])) }),
+        alter(valueAt(state.groups, group, '96:20'), { open: without(h.open, setOf<NodeId>([node])) }),
       ),
     )
   } else if (event.kind === 'Evicts') {
     const { view: winner } = event
     state.groups = x.wrote(
-      19,
+      20,
       put(
         state.groups,
         group,
-        alter(valueAt(state.groups, group, '91:9'), { open: without(h.open, setOf<NodeId>([node])) }),
+        alter(valueAt(state.groups, group, '98:9'), { open: without(h.open, setOf<NodeId>([node])) }),
       ),
     )
-    if (x.asked(20, has(keysOf(h.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(h.last, node, '93:65').members, node, '93:65') })
+    if (x.asked(21, has(keysOf(h.last), node))) {
+      const key = Member$({ node, incarnation: valueAt(valueAt(h.last, node, '100:65').members, node, '100:65') })
       state.groups = x.wrote(
-        21,
+        22,
         put(
           state.groups,
           group,
-          alter(valueAt(state.groups, group, '93:11'), {
-            evicted: put(valueAt(state.groups, group, '93:11').evicted, key, winner.id),
+          alter(valueAt(state.groups, group, '100:11'), {
+            evicted: put(valueAt(state.groups, group, '100:11').evicted, key, winner.id),
           }),
         ),
       )
@@ -355,15 +366,18 @@ function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId
 }
 
 function onFilterSend(x: SynchronyWork, { message, group }: FilterSend, node: NodeId): void {
-  if (!x.asked(22, message.kind === 'App')) return x.refuse(22) // the message belongs to the exchange
-  x.assert(23, 'saysWhenOpen', has(historyOf(x, group).open, node))
+  if (!x.asked(23, message.kind === 'App')) return x.refuse(23) // the message belongs to the exchange
+  x.assert(24, 'saysWhenOpen', has(historyOf(x, group).open, node))
 }
 
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2, group }: Received, node: NodeId): void {
   const { state } = x
   let h: GroupHistory = historyOf(x, group)
-  x.assert(24, 'receivesWhenOpen', has(h.open, node))
-  x.assert(25, 'inItsView', given(get(h.last, node), it => it === null ? has(h.unknown, node) : same(it.id, view)))
+  x.assert(25, 'receivesWhenOpen', has(union(h.open, h.quorate), node))
+  if (x.asked(26, !has(h.open, node))) {
+    h = alter(h, { finishing: union(h.finishing, setOf<NodeId>([node])) })
+  }
+  x.assert(27, 'inItsView', given(get(h.last, node), it => it === null ? has(h.unknown, node) : same(it.id, view)))
   h = alter(h, {
     received: put(
       h.received,
@@ -371,28 +385,28 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2, group }:
       append(get(h.received, node) ?? List.of<Message>(), Message$({ from: from2, body: body2 })),
     ),
   })
-  state.groups = x.wrote(26, put(state.groups, group, h))
+  state.groups = x.wrote(28, put(state.groups, group, h))
 }
 
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.groups = x.wrote(
-    27,
+    29,
     mapValues(state.groups, h => alter(forget(h, node), { quorate: without(h.quorate, setOf<NodeId>([node])) })),
   )
 }
 
 function onRestarted(x: SynchronyWork, { group }: Restarted, node: NodeId): void {
   const { state } = x
-  state.groups = x.wrote(28, put(state.groups, group, forget(historyOf(x, group), node)))
+  state.groups = x.wrote(30, put(state.groups, group, forget(historyOf(x, group), node)))
 }
 
 function onUnrecorded(x: SynchronyWork, node: NodeId): void {
   const { state } = x
-  state.gaps = x.wrote(29, union(state.gaps, setOf<NodeId>([node])))
+  state.gaps = x.wrote(31, union(state.gaps, setOf<NodeId>([node])))
   for (const [group, h] of pairs(state.groups)) {
     state.groups = x.wrote(
-      30,
+      32,
       put(
         state.groups,
         group,
@@ -425,12 +439,12 @@ function onRejoinWithState(x: SynchronyWork, { known: view, group }: RejoinWithS
   })
   h = alter(h, { along: put(h.along, node, setOf<NodeId>([node])) })
   h = alter(h, { received: put(h.received, node, List.of<Message>()) })
-  state.groups = x.wrote(31, put(state.groups, group, h))
+  state.groups = x.wrote(33, put(state.groups, group, h))
 }
 
 function install(x: SynchronyWork, group: string, node: NodeId, view: View): void {
   const { state } = x
-  const before2 = valueAt(state.groups, group, '101:18')
+  const before2 = valueAt(state.groups, group, '108:18')
   let h: GroupHistory = before2
   x.assert(0, 'oneView', same(get(h.views, view.id) ?? view, view))
   const key = view.id
@@ -441,7 +455,7 @@ function install(x: SynchronyWork, group: string, node: NodeId, view: View): voi
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(h.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '111:57') })),
+        get(h.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '118:57') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
@@ -457,7 +471,7 @@ function install(x: SynchronyWork, group: string, node: NodeId, view: View): voi
     ),
   )
   x.assert(4, 'overlaps', view.id.generation === 1 || !subset(keysOf(view.members), view.joined))
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '123:46') })
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '130:46') })
   h = alter(h, { dirty: put(h.dirty, me, get(h.dirty, me) ?? view.id) })
   h = alter(h, { last: put(h.last, node, view) })
   h = alter(h, { along: put(h.along, node, keysOf(view.members)) })
@@ -479,9 +493,9 @@ function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: 
   const { state } = x
   x.assert(7, 'comesFromOne', has(keysOf(before2.last), node))
   if (!x.asked(8, has(keysOf(before2.last), node))) return // the node has no previous view
-  const old = valueAt(before2.last, node, '135:15').id
+  const old = valueAt(before2.last, node, '142:15').id
   x.assert(9, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(before2.along, node, '139:43') })
+  const origin = Origin$({ view: old, along: valueAt(before2.along, node, '146:43') })
   x.assert(10, 'oneOrigin', same(get(before2.origins, view.id) ?? origin, origin))
   const key = view.id
   state.groups = x.wrote(
@@ -489,8 +503,8 @@ function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: 
     put(
       state.groups,
       group,
-      alter(valueAt(state.groups, group, '141:5'), {
-        origins: put(valueAt(state.groups, group, '141:5').origins, key, origin),
+      alter(valueAt(state.groups, group, '148:5'), {
+        origins: put(valueAt(state.groups, group, '148:5').origins, key, origin),
       }),
     ),
   )
@@ -499,8 +513,8 @@ function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: 
     12,
     'sameMessages',
     same(
-      get(before2.closed, step) ?? valueAt(before2.received, node, '144:54'),
-      valueAt(before2.received, node, '144:79'),
+      get(before2.closed, step) ?? valueAt(before2.received, node, '151:54'),
+      valueAt(before2.received, node, '151:79'),
     ),
   )
   state.groups = x.wrote(
@@ -508,8 +522,8 @@ function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: 
     put(
       state.groups,
       group,
-      alter(valueAt(state.groups, group, '145:5'), {
-        closed: put(valueAt(state.groups, group, '145:5').closed, step, valueAt(before2.received, node, '145:35')),
+      alter(valueAt(state.groups, group, '152:5'), {
+        closed: put(valueAt(state.groups, group, '152:5').closed, step, valueAt(before2.received, node, '152:35')),
       }),
     ),
   )
@@ -517,19 +531,19 @@ function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: 
 
 /** The first group, as properties read it. */
 function views({ state }: SynchronyReading): SortedMap<ViewId, View> {
-  return valueAt(state.groups, '', '70:35').views
+  return valueAt(state.groups, '', '75:35').views
 }
 
 function lastOfSynchrony({ state }: SynchronyReading): SortedMap<NodeId, View> {
-  return valueAt(state.groups, '', '71:32').last
+  return valueAt(state.groups, '', '76:32').last
 }
 
 function evicted({ state }: SynchronyReading): SortedMap<Member, ViewId> {
-  return valueAt(state.groups, '', '72:39').evicted
+  return valueAt(state.groups, '', '77:39').evicted
 }
 
 function received({ state }: SynchronyReading): SortedMap<NodeId, List<Message>> {
-  return valueAt(state.groups, '', '73:45').received
+  return valueAt(state.groups, '', '78:45').received
 }
 
 function historyOf({ state }: SynchronyReading, group: string): GroupHistory {
@@ -541,6 +555,7 @@ function historyOf({ state }: SynchronyReading, group: string): GroupHistory {
       along: emptyMap<NodeId, SortedSet<NodeId>>(),
       open: state.gaps,
       quorate: state.gaps,
+      finishing: emptySet<NodeId>(),
       dirty: emptyMap<Member, ViewId>(),
       evicted: emptyMap<Member, ViewId>(),
       received: emptyMap<NodeId, List<Message>>(),
@@ -556,38 +571,40 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 104, column: 21, text: 'get(h.views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assert', file, line: 107, column: 21, text: 'node in h.quorate' },
-  /* 2 */ { kind: 'assert', file, line: 110, column: 7, text: 'forall n in view.joined: match get(h.dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 3 */ { kind: 'assert', file, line: 116, column: 7, text: 'no n, i in view.members: match get(h.evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 122, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 5 */ { kind: 'assign', file, line: 128, column: 5, text: 'groups[group] := h with { open: h.open + { node }, unknown: h.unknown - { node } }', field: 'groups' },
-  /* 6 */ { kind: 'if', file, line: 129, column: 8, text: 'node not in view.joined + before.unknown' },
-  /* 7 */ { kind: 'assert', file, line: 133, column: 26, text: 'node in keys(before.last)' },
-  /* 8 */ { kind: 'when', file, line: 134, column: 10, text: 'node in keys(before.last)', reason: 'the node has no previous view' },
-  /* 9 */ { kind: 'assert', file, line: 137, column: 19, text: 'isLater(view.id, old)' },
-  /* 10 */ { kind: 'assert', file, line: 140, column: 23, text: 'get(before.origins, view.id) ?? origin == origin' },
-  /* 11 */ { kind: 'assign', file, line: 141, column: 5, text: 'groups[group].origins[view.id] := origin', field: 'groups' },
-  /* 12 */ { kind: 'assert', file, line: 144, column: 26, text: 'get(before.closed, step) ?? before.received[node] == before.received[node]' },
-  /* 13 */ { kind: 'assign', file, line: 145, column: 5, text: 'groups[group].closed[step] := before.received[node]', field: 'groups' },
-  /* 14 */ { kind: 'assign', file, line: 79, column: 7, text: 'groups[group].along[node] := (get(h.along, node) ?? {}) & (members + { node })', field: 'groups' },
-  /* 15 */ { kind: 'assign', file, line: 85, column: 5, text: 'groups[group] := h', field: 'groups' },
-  /* 16 */ { kind: 'assign', file, line: 87, column: 19, text: 'groups[group] := h with { open: h.open - { node }, quorate: h.quorate - { node } }', field: 'groups' },
-  /* 17 */ { kind: 'assign', file, line: 88, column: 24, text: 'groups[group].quorate := if yes then h.quorate + { node } else h.quorate - { node }', field: 'groups' },
-  /* 18 */ { kind: 'assign', file, line: 89, column: 20, text: 'groups[group].open := h.open - { node }', field: 'groups' },
-  /* 19 */ { kind: 'assign', file, line: 91, column: 9, text: 'groups[group].open := h.open - { node }', field: 'groups' },
-  /* 20 */ { kind: 'if', file, line: 92, column: 12, text: 'node in keys(h.last)' },
-  /* 21 */ { kind: 'assign', file, line: 93, column: 11, text: 'groups[group].evicted[Member(node: node, incarnation: h.last[node].members[node])] := winner.id', field: 'groups' },
-  /* 22 */ { kind: 'when', file, line: 149, column: 10, text: 'message is App(_, _)', reason: 'the message belongs to the exchange' },
-  /* 23 */ { kind: 'assert', file, line: 151, column: 26, text: 'node in historyOf(group).open' },
-  /* 24 */ { kind: 'assert', file, line: 157, column: 30, text: 'node in h.open' },
-  /* 25 */ { kind: 'assert', file, line: 159, column: 23, text: 'match get(h.last, node) { None => node in h.unknown Some(v) => v.id == view }' },
-  /* 26 */ { kind: 'assign', file, line: 164, column: 5, text: 'groups[group] := h', field: 'groups' },
-  /* 27 */ { kind: 'assign', file, line: 168, column: 5, text: 'groups := { group: forget(h, node) with { quorate: h.quorate - { node } } for group, h in groups }', field: 'groups' },
-  /* 28 */ { kind: 'assign', file, line: 170, column: 33, text: 'groups[group] := forget(historyOf(group), node)', field: 'groups' },
-  /* 29 */ { kind: 'assign', file, line: 172, column: 5, text: 'gaps := gaps + { node }', field: 'gaps' },
-  /* 30 */ { kind: 'assign', file, line: 174, column: 7, text: 'groups[group] := forget( h, node ) with { unknown: h.unknown + { node }, open: h.open + { node }, quorate: h.quorate + { node } }', field: 'groups' },
-  /* 31 */ { kind: 'assign', file, line: 186, column: 5, text: 'groups[group] := h', field: 'groups' },
+  /* 0 */ { kind: 'assert', file, line: 111, column: 21, text: 'get(h.views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assert', file, line: 114, column: 21, text: 'node in h.quorate' },
+  /* 2 */ { kind: 'assert', file, line: 117, column: 7, text: 'forall n in view.joined: match get(h.dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 3 */ { kind: 'assert', file, line: 123, column: 7, text: 'no n, i in view.members: match get(h.evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 129, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 5 */ { kind: 'assign', file, line: 135, column: 5, text: 'groups[group] := h with { open: h.open + { node }, unknown: h.unknown - { node } }', field: 'groups' },
+  /* 6 */ { kind: 'if', file, line: 136, column: 8, text: 'node not in view.joined + before.unknown' },
+  /* 7 */ { kind: 'assert', file, line: 140, column: 26, text: 'node in keys(before.last)' },
+  /* 8 */ { kind: 'when', file, line: 141, column: 10, text: 'node in keys(before.last)', reason: 'the node has no previous view' },
+  /* 9 */ { kind: 'assert', file, line: 144, column: 19, text: 'isLater(view.id, old)' },
+  /* 10 */ { kind: 'assert', file, line: 147, column: 23, text: 'get(before.origins, view.id) ?? origin == origin' },
+  /* 11 */ { kind: 'assign', file, line: 148, column: 5, text: 'groups[group].origins[view.id] := origin', field: 'groups' },
+  /* 12 */ { kind: 'assert', file, line: 151, column: 26, text: 'get(before.closed, step) ?? before.received[node] == before.received[node]' },
+  /* 13 */ { kind: 'assign', file, line: 152, column: 5, text: 'groups[group].closed[step] := before.received[node]', field: 'groups' },
+  /* 14 */ { kind: 'assign', file, line: 84, column: 7, text: 'groups[group].along[node] := (get(h.along, node) ?? {}) & (members + { node })', field: 'groups' },
+  /* 15 */ { kind: 'assert', file, line: 91, column: 30, text: 'node not in h.finishing or event is Installs(_)' },
+  /* 16 */ { kind: 'assign', file, line: 92, column: 5, text: 'groups[group] := h with { finishing: h.finishing - { node } }', field: 'groups' },
+  /* 17 */ { kind: 'assign', file, line: 94, column: 19, text: 'groups[group] := h with { open: h.open - { node }, quorate: h.quorate - { node } }', field: 'groups' },
+  /* 18 */ { kind: 'assign', file, line: 95, column: 24, text: 'groups[group].quorate := if yes then h.quorate + { node } else h.quorate - { node }', field: 'groups' },
+  /* 19 */ { kind: 'assign', file, line: 96, column: 20, text: 'groups[group].open := h.open - { node }', field: 'groups' },
+  /* 20 */ { kind: 'assign', file, line: 98, column: 9, text: 'groups[group].open := h.open - { node }', field: 'groups' },
+  /* 21 */ { kind: 'if', file, line: 99, column: 12, text: 'node in keys(h.last)' },
+  /* 22 */ { kind: 'assign', file, line: 100, column: 11, text: 'groups[group].evicted[Member(node: node, incarnation: h.last[node].members[node])] := winner.id', field: 'groups' },
+  /* 23 */ { kind: 'when', file, line: 156, column: 10, text: 'message is App(_, _)', reason: 'the message belongs to the exchange' },
+  /* 24 */ { kind: 'assert', file, line: 158, column: 26, text: 'node in historyOf(group).open' },
+  /* 25 */ { kind: 'assert', file, line: 164, column: 30, text: 'node in h.open + h.quorate' },
+  /* 26 */ { kind: 'if', file, line: 165, column: 8, text: 'node not in h.open' },
+  /* 27 */ { kind: 'assert', file, line: 167, column: 23, text: 'match get(h.last, node) { None => node in h.unknown Some(v) => v.id == view }' },
+  /* 28 */ { kind: 'assign', file, line: 172, column: 5, text: 'groups[group] := h', field: 'groups' },
+  /* 29 */ { kind: 'assign', file, line: 176, column: 5, text: 'groups := { group: forget(h, node) with { quorate: h.quorate - { node } } for group, h in groups }', field: 'groups' },
+  /* 30 */ { kind: 'assign', file, line: 178, column: 33, text: 'groups[group] := forget(historyOf(group), node)', field: 'groups' },
+  /* 31 */ { kind: 'assign', file, line: 180, column: 5, text: 'gaps := gaps + { node }', field: 'gaps' },
+  /* 32 */ { kind: 'assign', file, line: 182, column: 7, text: 'groups[group] := forget( h, node ) with { unknown: h.unknown + { node }, open: h.open + { node }, quorate: h.quorate + { node } }', field: 'groups' },
+  /* 33 */ { kind: 'assign', file, line: 194, column: 5, text: 'groups[group] := h', field: 'groups' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
@@ -703,7 +720,7 @@ function onPublishedOfLineages(x: LineagesWork, { position, event, group }: Publ
       'keepsState',
       cause === 'WasNotNamed' ||
         !has(state.last, node) ||
-        same(valueAt(state.last, node, '216:72').lineage, winner.id.lineage),
+        same(valueAt(state.last, node, '224:72').lineage, winner.id.lineage),
     )
     if (x.asked(8, !same(state.installedIn, position.at))) {
       state.fruitless = x.wrote(9, union(state.fruitless, setOf<Stamp>([position.at])))
@@ -720,16 +737,16 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 201, column: 10, text: 'group == ""', reason: 'it is a further group' },
-  /* 1 */ { kind: 'assert', file, line: 204, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 2 */ { kind: 'assert', file, line: 209, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 3 */ { kind: 'assign', file, line: 210, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 4 */ { kind: 'assign', file, line: 211, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 212, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 6 */ { kind: 'assign', file, line: 213, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 7 */ { kind: 'assert', file, line: 216, column: 28, text: 'cause == WasNotNamed or node not in last or last[node].lineage == winner.id.lineage' },
-  /* 8 */ { kind: 'if', file, line: 217, column: 12, text: 'installedIn != Some(position.at)' },
-  /* 9 */ { kind: 'assign', file, line: 217, column: 47, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'when', file, line: 209, column: 10, text: 'group == ""', reason: 'it is a further group' },
+  /* 1 */ { kind: 'assert', file, line: 212, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 2 */ { kind: 'assert', file, line: 217, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 3 */ { kind: 'assign', file, line: 218, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 4 */ { kind: 'assign', file, line: 219, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 220, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 6 */ { kind: 'assign', file, line: 221, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 7 */ { kind: 'assert', file, line: 224, column: 28, text: 'cause == WasNotNamed or node not in last or last[node].lineage == winner.id.lineage' },
+  /* 8 */ { kind: 'if', file, line: 225, column: 12, text: 'installedIn != Some(position.at)' },
+  /* 9 */ { kind: 'assign', file, line: 225, column: 47, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -816,7 +833,7 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position, group }: Publish
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '233:58')
+              ? position.position === int(it.position + 1, '241:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
@@ -836,9 +853,9 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 230, column: 21, text: 'match get(last, Seat(group, node)) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 236, column: 5, text: 'last[Seat(group, node)] := position', field: 'last' },
-  /* 2 */ { kind: 'assign', file, line: 238, column: 27, text: 'last := { seat: p for seat, p in last where seat.node != node }', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 238, column: 21, text: 'match get(last, Seat(group, node)) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 244, column: 5, text: 'last[Seat(group, node)] := position', field: 'last' },
+  /* 2 */ { kind: 'assign', file, line: 246, column: 27, text: 'last := { seat: p for seat, p in last where seat.node != node }', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
@@ -918,8 +935,8 @@ function onExchangeDecided(x: SameVerdictWork, { at: at2, foreign, group }: Exch
     state.verdicts = x.wrote(1, put(state.verdicts, group, emptyMap<NodeId, SortedSet<NodeId>>()))
   }
   state.stamps = x.wrote(2, put(state.stamps, group, at2))
-  state.verdicts = x.wrote(3, put(state.verdicts, group, put(valueAt(state.verdicts, group, '253:5'), node, foreign)))
-  const all = valueAt(state.verdicts, group, '254:15')
+  state.verdicts = x.wrote(3, put(state.verdicts, group, put(valueAt(state.verdicts, group, '261:5'), node, foreign)))
+  const all = valueAt(state.verdicts, group, '262:15')
   x.assert(
     4,
     'symmetric',
@@ -938,11 +955,11 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 251, column: 8, text: 'get(stamps, group) != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 251, column: 41, text: 'verdicts[group] := {}', field: 'verdicts' },
-  /* 2 */ { kind: 'assign', file, line: 252, column: 5, text: 'stamps[group] := at', field: 'stamps' },
-  /* 3 */ { kind: 'assign', file, line: 253, column: 5, text: 'verdicts[group][node] := foreign', field: 'verdicts' },
-  /* 4 */ { kind: 'assert', file, line: 255, column: 23, text: 'forall a, theirs in all: forall b, others in all: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 259, column: 8, text: 'get(stamps, group) != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 259, column: 41, text: 'verdicts[group] := {}', field: 'verdicts' },
+  /* 2 */ { kind: 'assign', file, line: 260, column: 5, text: 'stamps[group] := at', field: 'stamps' },
+  /* 3 */ { kind: 'assign', file, line: 261, column: 5, text: 'verdicts[group][node] := foreign', field: 'verdicts' },
+  /* 4 */ { kind: 'assert', file, line: 263, column: 23, text: 'forall a, theirs in all: forall b, others in all: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
@@ -1071,12 +1088,12 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 269, column: 5, text: 'unconfirmed[Seat(group, node)] := append(get(unconfirmed, Seat(group, node)) ?? [], body)', field: 'unconfirmed' },
-  /* 1 */ { kind: 'when', file, line: 272, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 274, column: 20, text: 'first(bodies) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 275, column: 5, text: 'unconfirmed[Seat(group, node)] := drop(bodies, 1)', field: 'unconfirmed' },
-  /* 4 */ { kind: 'assign', file, line: 277, column: 31, text: 'unconfirmed := unconfirmed - { Seat(group, node) }', field: 'unconfirmed' },
-  /* 5 */ { kind: 'assign', file, line: 279, column: 5, text: 'unconfirmed := { seat: bodies for seat, bodies in unconfirmed where seat.node != node }', field: 'unconfirmed' },
+  /* 0 */ { kind: 'assign', file, line: 277, column: 5, text: 'unconfirmed[Seat(group, node)] := append(get(unconfirmed, Seat(group, node)) ?? [], body)', field: 'unconfirmed' },
+  /* 1 */ { kind: 'when', file, line: 280, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 282, column: 20, text: 'first(bodies) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 283, column: 5, text: 'unconfirmed[Seat(group, node)] := drop(bodies, 1)', field: 'unconfirmed' },
+  /* 4 */ { kind: 'assign', file, line: 285, column: 31, text: 'unconfirmed := unconfirmed - { Seat(group, node) }', field: 'unconfirmed' },
+  /* 5 */ { kind: 'assign', file, line: 287, column: 5, text: 'unconfirmed := { seat: bodies for seat, bodies in unconfirmed where seat.node != node }', field: 'unconfirmed' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {

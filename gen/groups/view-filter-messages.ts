@@ -35,7 +35,10 @@ export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 /** Why a process is no longer a member. Only after `NodeLost` may it still act without knowing that. */
 export type Departure = 'AskedToLeave' | 'ProcessEnded' | 'WasEvicted' | 'NodeLost'
 
-/** `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. */
+/**
+ * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. It is not `stable` if the ring has ended before
+ * every member was known to have it.
+ */
 export type FilterSend = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
 
 export type FilterDeliver = Rec & {
@@ -43,6 +46,7 @@ export type FilterDeliver = Rec & {
   readonly message: GroupMessage
   readonly from: NodeId
   readonly group: string
+  readonly stable: boolean
 }
 
 /** From the ring, in order with deliveries: the transitional configuration, and then the regular one. */
@@ -84,6 +88,11 @@ export type NameWinner = Rec & { readonly kind: 'Name'; readonly winner: NodeId;
  */
 export type NodesDown = Rec & { readonly kind: 'NodesDown'; readonly nodes: SortedSet<NodeId> }
 
+/**
+ * From the controller, once it has the status of a ring and after each change of the CIB: these absent nodes have yet to be fenced.
+ */
+export type FencingDue = Rec & { readonly kind: 'FencingDue'; readonly ring: Ring; readonly nodes: SortedSet<NodeId> }
+
 /** To the process: a message of the view that is installed. */
 export type Received = Rec & {
   readonly kind: 'Received'
@@ -93,8 +102,15 @@ export type Received = Rec & {
   readonly group: string
 }
 
-/** To the process: these messages were not sent and will not be. */
-export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string>; readonly group: string }
+/**
+ * To the process: these messages will not be delivered to it. Other processes may have received the first `doubtful` of them.
+ */
+export type Dropped = Rec & {
+  readonly kind: 'Dropped'
+  readonly bodies: List<string>
+  readonly group: string
+  readonly doubtful: number
+}
 
 /** A membership event for the process. */
 export type Event =
@@ -187,6 +203,7 @@ export const FilterDeliverShape: RecordShape = {
     { name: 'message', shape: GroupMessageShape },
     { name: 'from', shape: { kind: 'node' } },
     { name: 'group', shape: { kind: 'text' } },
+    { name: 'stable', shape: { kind: 'bool' } },
   ],
 }
 
@@ -263,6 +280,13 @@ export const NodesDownShape: RecordShape = {
   fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
+export const FencingDueShape: RecordShape = {
+  kind: 'record',
+  name: 'FencingDue',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
 export const ReceivedShape: RecordShape = {
   kind: 'record',
   name: 'Received',
@@ -282,6 +306,7 @@ export const DroppedShape: RecordShape = {
   fields: [
     { name: 'bodies', shape: { kind: 'list', of: { kind: 'text' } } },
     { name: 'group', shape: { kind: 'text' } },
+    { name: 'doubtful', shape: { kind: 'int' } },
   ],
 }
 

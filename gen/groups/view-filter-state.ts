@@ -40,6 +40,11 @@ export type FilterStage =
     readonly superseded: SortedSet<NodeId>
   }
 
+/** What a decided view waits for before this node stores it (see `groups/view-filter-authority`). */
+export type Postponement = 'ForAuthority' | 'ForFencing'
+
+export type WithheldMessage = Rec & { readonly from: NodeId; readonly body: string }
+
 /** A node's state in one group. */
 export type Filter = Rec & {
   readonly stage: FilterStage
@@ -50,6 +55,8 @@ export type Filter = Rec & {
   readonly company: SortedSet<NodeId>
   readonly steady: boolean
   readonly pending: List<string>
+  readonly withheld: List<WithheldMessage>
+  readonly postponed: Postponement | null
   readonly resigned: SortedSet<NodeId>
   readonly position: number
 }
@@ -83,6 +90,19 @@ export const FilterStageShape: EnumShape = {
   ],
 }
 
+export const PostponementShape: EnumShape = {
+  kind: 'enum',
+  name: 'Postponement',
+  cases: [{ name: 'ForAuthority', fields: [] }, { name: 'ForFencing', fields: [] }],
+}
+
+export const WithheldMessageShape: RecordShape = {
+  kind: 'record',
+  name: 'WithheldMessage',
+  tag: false,
+  fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'body', shape: { kind: 'text' } }],
+}
+
 export const FilterShape: RecordShape = {
   kind: 'record',
   name: 'Filter',
@@ -96,6 +116,8 @@ export const FilterShape: RecordShape = {
     { name: 'company', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'steady', shape: { kind: 'bool' } },
     { name: 'pending', shape: { kind: 'list', of: { kind: 'text' } } },
+    { name: 'withheld', shape: { kind: 'list', of: WithheldMessageShape } },
+    { name: 'postponed', shape: { kind: 'option', of: PostponementShape } },
     { name: 'resigned', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'position', shape: { kind: 'int' } },
   ],
@@ -120,6 +142,8 @@ const Filter$ = maker<Filter>(
   'company',
   'steady',
   'pending',
+  'withheld',
+  'postponed',
   'resigned',
   'position',
 )
@@ -140,6 +164,8 @@ export function newFilter(ring: Ring, standing: Standing): Filter {
     company: emptySet<NodeId>(),
     steady: false,
     pending: List.of<string>(),
+    withheld: List.of<WithheldMessage>(),
+    postponed: null,
     resigned: emptySet<NodeId>(),
     position: 0,
   })

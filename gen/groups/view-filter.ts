@@ -16,6 +16,7 @@ import {
   has,
   intersect,
   keysOf,
+  meets,
   pairs,
   put,
   size,
@@ -42,6 +43,7 @@ import {
   foreignTo,
   idOf,
   isEligible,
+  missing,
   mustDiscard,
   outcomeOf,
   supersededBy,
@@ -57,6 +59,8 @@ import {
   type Event,
   type ExchangeDecided,
   ExchangeDecidedShape,
+  type FencingDue,
+  FencingDueShape,
   type FilterDeliver,
   FilterDeliverShape,
   type FilterSend,
@@ -94,8 +98,10 @@ import {
   type Filter,
   FilterShape,
   type FilterStage,
+  type Postponement,
   type UnsavedView,
   UnsavedViewShape,
+  type WithheldMessage,
   isInView,
   newFilter,
 } from '../groups/view-filter-state.ts'
@@ -113,6 +119,7 @@ import {
   type View,
   type ViewId,
 } from '../totem/types.ts'
+import { type AuthorityChanged, AuthorityChangedShape } from '../votequorum/messages.ts'
 
 /**
  * Virtual synchrony over extended virtual synchrony: a filter between the ring and groups of stateful processes.
@@ -135,11 +142,11 @@ import {
  * 1. A ring is installed, or a process enters or leaves. The filter enters `Reporting`.
  * 2. Once it knows whether the ring is quorate, each node multicasts `State`. The report carries that result, so all members decide at
  * the same point of the total order.
- * 3. With all reports delivered, each node computes the outcome (`groups/view-filter-decision`). It enters `Halted`, or
- * stores the next view, multicasts `Ready` and enters `Storing`.
+ * 3. With all reports delivered, each node computes the outcome (`groups/view-filter-decision`). It enters `Halted` or `Storing`.
+ * There it stores the next view as soon as it may (`groups/view-filter-authority`), and multicasts `Ready`.
  * 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Running`.
  *
- * Invariants. `groups/properties` states VS1 to VS9: in short, all dirty processes of a view come from one previous view,
+ * Invariants. `groups/properties` states VS1 to VS11: in short, all dirty processes of a view come from one previous view,
  * in which they received the same messages.
  * `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with exchanges that always complete, `Late2` and `Late3`
  * (groups/models/view-filter-delayed) with interrupted ones, and `Viewed2` (groups/models/views) with votequorum.
@@ -172,12 +179,13 @@ const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Resigns$ = maker<GroupMessage>('kind', 'incarnation')
 const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
 const App$ = maker<GroupMessage>('kind', 'view', 'body')
-const Dropped$ = maker<Dropped>('kind', 'bodies', 'group')
+const Dropped$ = maker<Dropped>('kind', 'bodies', 'group', 'doubtful')
 const Ready$ = maker<GroupMessage>('kind', 'at')
 const EarlyQuorum$ = maker<EarlyQuorum>('ring', 'quorate')
 const QuorumIs$ = maker<Event>('kind', 'quorate')
 const Named$ = maker<GroupMessage>('kind', 'at', 'winner')
 const Gone$ = maker<Gone>('kind', 'group')
+const WithheldMessage$ = maker<WithheldMessage>('from', 'body')
 const Received$ = maker<Received>('kind', 'view', 'body', 'from', 'group')
 const Position$ = maker<Position>('at', 'position')
 const Published$ = maker<Published>('kind', 'position', 'event', 'group', 'departures', 'down')
@@ -219,6 +227,9 @@ export interface ViewFilterConfig {
    * absent, until `NodesDown` or `NameWinner`.
    */
   readonly uniqueQuorum: boolean
+  /** Whether the node has a CIB, and whether a view then waits for fencing (see `groups/view-filter-authority`). */
+  readonly hasCib: boolean
+  readonly awaitsFencing: boolean
   /** Whether `Ready` waits for the save of its view (see `totem/saves`). */
   readonly awaitsSaves: boolean
 }
@@ -255,6 +266,10 @@ export interface ViewFilterState {
    * it would have had to fence this node first.
    */
   readonly witnessedGroups: SortedSet<string>
+  /** The ring on which this partition may act, if any. */
+  readonly authorisedRing: Ring | null
+  /** The nodes that the controller is to fence, or `None` until it has said so on this ring. */
+  readonly unfencedNodes: SortedSet<NodeId> | null
   readonly armed: SortedSet<Named>
 }
 
@@ -282,6 +297,8 @@ function fresh({ config, self }: ViewFilterGiven): ViewFilterState {
     unsavedViews: List.of<UnsavedView>(),
     downNodes: emptySet<NodeId>(),
     witnessedGroups: emptySet<string>(),
+    authorisedRing: null,
+    unfencedNodes: null,
     armed: emptySet(),
   }
 }
@@ -304,6 +321,8 @@ function copy(state: ViewFilterState): Open<ViewFilterState> {
     unsavedViews: state.unsavedViews,
     downNodes: state.downNodes,
     witnessedGroups: state.witnessedGroups,
+    authorisedRing: state.authorisedRing,
+    unfencedNodes: state.unfencedNodes,
     armed: state.armed,
   }
 }
@@ -315,6 +334,8 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .with('Returns', () => (x, { body }) => onRejoinWithState(x, body as RejoinWithState))
     .with('LeaveGroup', () => (x, { body }) => onLeaveGroup(x, body as LeaveGroup))
     .with('ToGroup', () => (x, { body }) => onToGroup(x, body as ToGroup))
+    .with('AuthorityChanged', () => (x, { body }) => onAuthorityChanged(x, body as AuthorityChanged))
+    .with('FencingDue', () => (x, { body }) => onFencingDue(x, body as FencingDue))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('start', () => x => onStart(x))
     .with('CameAlong', () => (x, { body }) => onFilterTransitional(x, body as FilterTransitional))
@@ -330,10 +351,10 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
 function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
   const { state } = x
   open(x, group)
-  if (!x.asked(61, has(state.filters, group))) return x.refuse(61) // this node does not take part in the group
-  state.incarnation = x.wrote(62, int(state.incarnation + 1, 'spec/groups/view-filter-process.mu:13:20'))
+  if (!x.asked(73, has(state.filters, group))) return x.refuse(73) // this node does not take part in the group
+  state.incarnation = x.wrote(74, int(state.incarnation + 1, 'spec/groups/view-filter-process.mu:13:20'))
   state.filters = x.wrote(
-    63,
+    75,
     put(
       state.filters,
       group,
@@ -357,15 +378,15 @@ function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
 function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithState): void {
   const { self, state } = x
   open(x, group)
-  if (!x.asked(64, get(state.filters, group) !== null)) return x.refuse(64) // only a process that left can rejoin
+  if (!x.asked(76, get(state.filters, group) !== null)) return x.refuse(76) // only a process that left can rejoin
   const f = get(state.filters, group)
   if (f !== null) {
-    if (!x.asked(65, f.standing === 'Left')) return x.refuse(65) // only a process that left can rejoin
+    if (!x.asked(77, f.standing === 'Left')) return x.refuse(77) // only a process that left can rejoin
     const own = same(idOf(f.view), id)
       ? f.view
       : View$({ id, members: emptyMap<NodeId, number>(), joined: emptySet<NodeId>(), left: emptySet<NodeId>() })
     state.filters = x.wrote(
-      66,
+      78,
       put(
         state.filters,
         group,
@@ -375,7 +396,7 @@ function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithSt
     const m = memoryOf(x, group)
     matched: {
       if (m !== null) {
-        if (x.asked(67, later(m.view, id))) {
+        if (x.asked(79, later(m.view, id))) {
           remember(x, group, alter(m, { included: false }))
           break matched
         }
@@ -391,11 +412,11 @@ function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithSt
 /** spec/groups/view-filter-process.mu */
 function onLeaveGroup(x: ViewFilterWork, { group, asked }: LeaveGroup): void {
   const { state } = x
-  if (!x.asked(68, get(state.filters, group) !== null)) return x.refuse(68) // it is not in the group
+  if (!x.asked(80, get(state.filters, group) !== null)) return x.refuse(80) // it is not in the group
   const f = get(state.filters, group)
   if (f !== null) {
-    if (!x.asked(69, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(69) // it is not in the group
-    if (x.asked(70, asked)) {
+    if (!x.asked(81, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(81) // it is not in the group
+    if (x.asked(82, asked)) {
       x.emit(FilterSend$({ kind: 'Cast', message: Resigns$({ kind: 'Resigns', incarnation: f.incarnation }), group }))
     }
     x.emit(FilterSend$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
@@ -408,9 +429,9 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
   const f = get(state.filters, group)
   matched: {
     if (f !== null) {
-      if (x.asked(71, among<Standing>(f.standing, 'Clean', 'Active'))) {
+      if (x.asked(83, among<Standing>(f.standing, 'Clean', 'Active'))) {
         state.filters = x.wrote(
-          72,
+          84,
           put(
             state.filters,
             group,
@@ -419,52 +440,69 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
             }),
           ),
         )
-        if (!x.asked(73, f.view !== null)) return x.refuse(73) // it waits for the next view
+        if (!x.asked(85, f.view !== null)) return x.refuse(85) // it waits for the next view
         const v = f.view
         if (v !== null) {
-          if (!x.asked(74, isInView(f) && !state.closing)) return x.refuse(74) // it waits for the next view
+          if (!x.asked(86, isInView(f) && !state.closing)) return x.refuse(86) // it waits for the next view
           x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
         } else {}
         break matched
       }
     }
     {
-      x.emit(Dropped$({ kind: 'Dropped', bodies: List.of<string>(body2), group }))
+      x.emit(Dropped$({ kind: 'Dropped', bodies: List.of<string>(body2), group, doubtful: 0 }))
       break matched
     }
   }
 }
 
+/** spec/groups/view-filter-authority.mu */
+function onAuthorityChanged(x: ViewFilterWork, { ring, mayAct }: AuthorityChanged): void {
+  const { config, state } = x
+  if (!x.asked(87, config.hasCib)) return x.refuse(87) // quorum alone decides
+  state.authorisedRing = x.wrote(88, mayAct ? ring : null)
+  reviewPostponed(x)
+}
+
+/** spec/groups/view-filter-authority.mu */
+function onFencingDue(x: ViewFilterWork, { ring, nodes }: FencingDue): void {
+  const { config, state } = x
+  if (!x.asked(89, config.hasCib && same(ring, state.filterRing))) return x.refuse(89) // no view of that ring waits
+  state.unfencedNodes = x.wrote(90, nodes)
+  reviewPostponed(x)
+}
+
+/** spec/groups/view-filter-authority.mu */
 function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const { state } = x
   // another machine waits for it
-  if (!x.asked(75, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(75)
-  const saved = itemAt(state.unsavedViews, 0, '209:17')
-  state.unsavedViews = x.wrote(76, drop(state.unsavedViews, 1))
-  if (!x.asked(77, get(state.filters, saved.group) !== null)) return x.refuse(77) // another exchange has begun
+  if (!x.asked(91, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(91)
+  const saved = itemAt(state.unsavedViews, 0, 'spec/groups/view-filter-authority.mu:75:17')
+  state.unsavedViews = x.wrote(92, drop(state.unsavedViews, 1))
+  if (!x.asked(93, get(state.filters, saved.group) !== null)) return x.refuse(93) // another exchange has begun
   const f = get(state.filters, saved.group)
   if (f !== null) {
-    if (!x.asked(78, same(f.exchange.at, saved.at))) return x.refuse(78) // another exchange has begun
+    if (!x.asked(94, same(f.exchange.at, saved.at))) return x.refuse(94) // another exchange has begun
     x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
   } else {}
 }
 
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
-  if (!x.asked(79, config.enabled || config.opens)) return x.refuse(79) // this node has no group with views
-  state.incarnation = x.wrote(80, int(state.incarnation + 1, '235:20'))
-  if (x.asked(81, config.enabled)) {
+  if (!x.asked(95, config.enabled || config.opens)) return x.refuse(95) // this node has no group with views
+  state.incarnation = x.wrote(96, int(state.incarnation + 1, '226:20'))
+  if (x.asked(97, config.enabled)) {
     state.filters = x.wrote(
-      82,
-      put(state.filters, '', alter(valueAt(state.filters, '', '236:25'), { incarnation: state.incarnation })),
+      98,
+      put(state.filters, '', alter(valueAt(state.filters, '', '227:25'), { incarnation: state.incarnation })),
     )
   }
   const m = state.memory
   matched: {
     if (m !== null) {
-      if (x.asked(83, state.memoryOwner !== '')) {
-        state.memories = x.wrote(84, put(state.memories, state.memoryOwner, m))
-        state.memory = x.wrote(85, null)
+      if (x.asked(99, state.memoryOwner !== '')) {
+        state.memories = x.wrote(100, put(state.memories, state.memoryOwner, m))
+        state.memory = x.wrote(101, null)
         break matched
       }
     }
@@ -472,24 +510,24 @@ function onStart(x: ViewFilterWork): void {
       break matched
     }
   }
-  if (x.asked(86, has(state.memories, config.firstName))) {
-    state.memory = x.wrote(87, valueAt(state.memories, config.firstName, '241:54'))
+  if (x.asked(102, has(state.memories, config.firstName))) {
+    state.memory = x.wrote(103, valueAt(state.memories, config.firstName, '232:54'))
   }
-  state.memories = x.wrote(88, dropKeys(state.memories, setOf<string>([config.firstName])))
-  state.memoryOwner = x.wrote(89, config.firstName)
+  state.memories = x.wrote(104, dropKeys(state.memories, setOf<string>([config.firstName])))
+  state.memoryOwner = x.wrote(105, config.firstName)
 }
 
 function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTransitional): void {
   const { config, self, state } = x
-  if (!x.asked(90, config.enabled || config.opens)) return x.refuse(90) // this node has no group with views
-  state.closing = x.wrote(91, true)
+  if (!x.asked(106, config.enabled || config.opens)) return x.refuse(106) // this node has no group with views
+  state.closing = x.wrote(107, true)
   for (const [group, f] of pairs(state.filters)) {
     state.filters = x.wrote(
-      92,
+      108,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '265:31'), {
+        alter(valueAt(state.filters, group, '256:31'), {
           company: intersect(f.company, union(along, setOf<NodeId>([self]))),
         }),
       ),
@@ -499,25 +537,26 @@ function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTrans
 
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
-  if (!x.asked(93, config.enabled || config.opens)) return x.refuse(93) // this node has no group with views
+  if (!x.asked(109, config.enabled || config.opens)) return x.refuse(109) // this node has no group with views
   state.filters = x.wrote(
-    94,
+    110,
     mapOf<string, Filter>(
       pairs(state.filters).filter(([group, f]) => group === '' || f.standing !== 'Left').map(
         ([group, f]) => [group, alter(f, { steady: f.steady && state.verdict === true })] as const
       ),
     ),
   )
-  state.filterRing = x.wrote(95, ring)
-  state.ringNodes = x.wrote(96, installed)
-  state.members = x.wrote(97, intersect(installed, config.participants ?? installed))
-  state.closing = x.wrote(98, false)
-  state.downNodes = x.wrote(99, emptySet<NodeId>())
-  state.verdict = x.wrote(100, null)
+  state.filterRing = x.wrote(111, ring)
+  state.ringNodes = x.wrote(112, installed)
+  state.members = x.wrote(113, intersect(installed, config.participants ?? installed))
+  state.closing = x.wrote(114, false)
+  state.downNodes = x.wrote(115, emptySet<NodeId>())
+  state.unfencedNodes = x.wrote(116, null)
+  state.verdict = x.wrote(117, null)
   const result = state.early
   matched: {
     if (result !== null) {
-      if (x.asked(101, same(result.ring, ring))) {
+      if (x.asked(118, same(result.ring, ring))) {
         recordQuorum(x, result.quorate)
         break matched
       }
@@ -533,13 +572,13 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
 
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(102, EarlyQuorum$({ ring, quorate }))
-  if (!x.asked(103, same(ring, state.filterRing))) return x.refuse(103) // of another ring
+  state.early = x.wrote(119, EarlyQuorum$({ ring, quorate }))
+  if (!x.asked(120, same(ring, state.filterRing))) return x.refuse(120) // of another ring
   const before2 = state.verdict
   recordQuorum(x, quorate)
   for (const group of keysOf(state.filters).items) {
     noteQuorum(x, group, state.verdict === true)
-    if (x.asked(104, state.verdict !== before2 && isUndecided(x, group))) {
+    if (x.asked(121, state.verdict !== before2 && isUndecided(x, group))) {
       report(x, group)
     }
   }
@@ -549,10 +588,10 @@ function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   const { config, state } = x
   // no group can wait for these nodes
   if (!x.asked(
-    105,
+    122,
     (config.enabled || config.opens) && !subset(without(nodes, state.ringNodes), state.downNodes),
-  )) return x.refuse(105)
-  state.downNodes = x.wrote(106, union(state.downNodes, without(nodes, state.ringNodes)))
+  )) return x.refuse(122)
+  state.downNodes = x.wrote(123, union(state.downNodes, without(nodes, state.ringNodes)))
   for (const group of keysOf(state.filters).items) {
     const quorate = state.verdict
     if (quorate !== null) {
@@ -560,28 +599,29 @@ function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
     } else {}
     reportDown(x, group)
   }
+  reviewPostponed(x)
 }
 
 function onNameWinner(x: ViewFilterWork, { winner: who, group }: NameWinner): void {
   const { state } = x
-  if (!x.asked(107, get(state.filters, group) !== null)) return x.refuse(107) // nothing is blocked here
+  if (!x.asked(124, get(state.filters, group) !== null)) return x.refuse(124) // nothing is blocked here
   const f = get(state.filters, group)
   if (f !== null) {
     // nothing is blocked here
-    if (!x.asked(108, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(108)
+    if (!x.asked(125, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(125)
     // the named node has no state to continue from
-    if (!x.asked(109, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(109)
+    if (!x.asked(126, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(126)
     x.emit(FilterSend$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
   } else {}
 }
 
-function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: FilterDeliver): void {
+function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group, stable }: FilterDeliver): void {
   const { self, state } = x
-  if (!x.asked(110, takesPart(x, peer))) return x.refuse(110) // the sender is not a participant
-  if (x.asked(111, size(state.filters) < int(2 * mostViewGroups, '342:24'))) {
+  if (!x.asked(127, takesPart(x, peer))) return x.refuse(127) // the sender is not a participant
+  if (x.asked(128, size(state.filters) < int(2 * mostViewGroups, '335:24'))) {
     open(x, group)
   }
-  if (!x.asked(112, has(state.filters, group))) return x.refuse(112) // this node does not take part in the group
+  if (!x.asked(129, has(state.filters, group))) return x.refuse(129) // this node does not take part in the group
   if (message.kind === 'State') {
     const { report: r } = message
     receiveReport(x, group, peer, r)
@@ -601,13 +641,13 @@ function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: Filt
     noteResignation(x, group, peer, which)
   } else if (message.kind === 'Leaves') {
     const { incarnation: which2 } = message
-    if (x.asked(113, peer === self && which2 === valueAt(state.filters, group, '352:38').incarnation)) {
+    if (x.asked(130, peer === self && which2 === valueAt(state.filters, group, '345:38').incarnation)) {
       completeLeave(x, group)
     }
     nextRound(x, group, null)
   } else {
     const { view: id, body: body2 } = message
-    receiveMessage(x, group, peer, id, body2)
+    receiveMessage(x, group, peer, id, body2, stable)
   }
 }
 
@@ -632,19 +672,45 @@ function completeLeave(x: ViewFilterWork, group: string): void {
 }
 
 /** spec/groups/view-filter-process.mu */
-function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: ViewId, body2: string): void {
-  const { self, state } = x
+function receiveMessage(
+  x: ViewFilterWork,
+  group: string,
+  peer: NodeId,
+  id: ViewId,
+  body2: string,
+  stable: boolean,
+): void {
+  const { state } = x
   const f = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:64:13')
   if (!x.asked(2, isInView(f))) return // no view is open
   if (!x.asked(3, same(idOf(f.view), id))) return // sent in another view
-  if (x.asked(4, peer === self)) {
+  if (x.asked(4, stable)) {
+    passToProcess(x, group, peer, id, body2)
+  } else {
     state.filters = x.wrote(
       5,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:67:23'), {
-          pending: drop(f.pending, 1),
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:70:7'), {
+          withheld: append(f.withheld, WithheldMessage$({ from: peer, body: body2 })),
+        }),
+      ),
+    )
+  }
+}
+
+/** spec/groups/view-filter-process.mu */
+function passToProcess(x: ViewFilterWork, group: string, peer: NodeId, id: ViewId, body2: string): void {
+  const { self, state } = x
+  if (x.asked(6, peer === self)) {
+    state.filters = x.wrote(
+      7,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:74:23'), {
+          pending: drop(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:74:54').pending, 1),
         }),
       ),
     )
@@ -652,47 +718,91 @@ function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: View
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer, group }))
 }
 
+/**
+ * The process continues into the next view, so it gets the rest of the messages of its last one.
+ * (spec/groups/view-filter-process.mu)
+ */
+function releaseWithheld(x: ViewFilterWork, group: string): void {
+  const { state } = x
+  // the process has had no view
+  if (!x.asked(8, valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:80:10').view !== null)) return
+  const last2 = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:80:10').view
+  if (last2 !== null) {
+    for (const one of valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:81:16').withheld.items) {
+      passToProcess(x, group, one.from, last2.id, one.body)
+    }
+    state.filters = x.wrote(
+      9,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:82:5'), {
+          withheld: List.of<WithheldMessage>(),
+        }),
+      ),
+    )
+  } else {}
+}
+
 /** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu) */
 function dropPending(x: ViewFilterWork, group: string): void {
-  const { state } = x
-  if (x.asked(6, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:73:8').pending) !== 0)) {
+  const { self, state } = x
+  const doubtful = size(
+    new List<WithheldMessage>(
+      valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:87:41').withheld.items.filter(
+        one => one.from === self
+      ),
+    ),
+  )
+  if (x.asked(10, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:88:8').pending) !== 0)) {
     x.emit(Dropped$({
       kind: 'Dropped',
-      bodies: valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:73:60').pending,
+      bodies: valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:89:28').pending,
       group,
+      doubtful,
     }))
   }
   state.filters = x.wrote(
-    7,
+    11,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:74:5'), { pending: List.of<string>() }),
+      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:91:5'), {
+        withheld: List.of<WithheldMessage>(),
+      }),
+    ),
+  )
+  state.filters = x.wrote(
+    12,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:92:5'), { pending: List.of<string>() }),
     ),
   )
 }
 
 function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   const { state } = x
-  state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '126:5'), { stage })))
-  if (!x.asked(9, group === '')) return // it is a further group
+  state.filters = x.wrote(13, put(state.filters, group, alter(valueAt(state.filters, group, '128:5'), { stage })))
+  if (!x.asked(14, group === '')) return // it is a further group
   if (stage.kind === 'Reporting') {
-    x.become(10, 'Exchanging')
+    x.become(15, 'Exchanging')
   } else if (stage.kind === 'Halted') {
-    x.become(11, 'Blocked')
+    x.become(16, 'Blocked')
   } else if (stage.kind === 'Storing') {
-    x.become(12, 'Installing')
+    x.become(17, 'Installing')
   } else {
-    x.become(13, 'Stable')
+    x.become(18, 'Stable')
   }
 }
 
 function remember(x: ViewFilterWork, group: string, latest: Memory): void {
   const { state } = x
-  if (x.asked(14, group === '')) {
-    state.memory = x.wrote(15, latest)
+  if (x.asked(19, group === '')) {
+    state.memory = x.wrote(20, latest)
   } else {
-    state.memories = x.wrote(16, put(state.memories, group, latest))
+    state.memories = x.wrote(21, put(state.memories, group, latest))
   }
 }
 
@@ -703,18 +813,18 @@ function publish(x: ViewFilterWork, group: string, event: Event): void {
 function publishWith(x: ViewFilterWork, group: string, event: Event, departures: SortedMap<NodeId, Departure>): void {
   const { state } = x
   state.filters = x.wrote(
-    17,
+    22,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '147:5'), {
-        position: int(valueAt(state.filters, group, '147:32').position + 1, '147:32'),
+      alter(valueAt(state.filters, group, '149:5'), {
+        position: int(valueAt(state.filters, group, '149:32').position + 1, '149:32'),
       }),
     ),
   )
   const position = Position$({
-    at: valueAt(state.filters, group, '148:33').exchange.at,
-    position: valueAt(state.filters, group, '148:71').position,
+    at: valueAt(state.filters, group, '150:33').exchange.at,
+    position: valueAt(state.filters, group, '150:71').position,
   })
   x.emit(Published$({ kind: 'Published', position, event, group, departures, down: state.downNodes }))
 }
@@ -724,13 +834,17 @@ function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): 
   const { state } = x
   enter(x, group, Reporting$({ kind: 'Reporting' }))
   state.filters = x.wrote(
-    18,
+    23,
+    put(state.filters, group, alter(valueAt(state.filters, group, '157:5'), { postponed: null })),
+  )
+  state.filters = x.wrote(
+    24,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '155:5'), {
+      alter(valueAt(state.filters, group, '158:5'), {
         exchange: Exchange$({
-          at: valueAt(state.filters, group, '155:45').exchange.at,
+          at: valueAt(state.filters, group, '158:45').exchange.at,
           reports: emptyMap<NodeId, Report>(),
           named,
           down: emptySet<NodeId>(),
@@ -746,32 +860,32 @@ function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): 
 /** Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen. */
 function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
-  if (!x.asked(19, size(state.members) !== 0)) return // there is no ring yet
+  if (!x.asked(25, size(state.members) !== 0)) return // there is no ring yet
   state.filters = x.wrote(
-    20,
+    26,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '163:5'), {
-        exchange: alter(valueAt(state.filters, group, '163:5').exchange, {
-          at: alter(valueAt(state.filters, group, '163:5').exchange.at, {
-            round: int(valueAt(state.filters, group, '163:41').exchange.at.round + 1, '163:41'),
+      alter(valueAt(state.filters, group, '166:5'), {
+        exchange: alter(valueAt(state.filters, group, '166:5').exchange, {
+          at: alter(valueAt(state.filters, group, '166:5').exchange.at, {
+            round: int(valueAt(state.filters, group, '166:41').exchange.at.round + 1, '166:41'),
           }),
         }),
       }),
     ),
   )
-  state.filters = x.wrote(21, put(state.filters, group, alter(valueAt(state.filters, group, '164:5'), { position: 0 })))
+  state.filters = x.wrote(27, put(state.filters, group, alter(valueAt(state.filters, group, '167:5'), { position: 0 })))
   startExchange(x, group, named)
 }
 
 /** Multicasts this node's report, once both the ring and its quorum result are known. */
 function report(x: ViewFilterWork, group: string): void {
   const { state } = x
-  if (!x.asked(22, state.verdict !== null)) return // the ring's quorum is not known yet
+  if (!x.asked(28, state.verdict !== null)) return // the ring's quorum is not known yet
   const quorate = state.verdict
   if (quorate !== null) {
-    const f = valueAt(state.filters, group, '171:13')
+    const f = valueAt(state.filters, group, '174:13')
     const mine = Report$({
       at: f.exchange.at,
       incarnation: f.incarnation,
@@ -789,12 +903,12 @@ function report(x: ViewFilterWork, group: string): void {
 function reportDown(x: ViewFilterWork, group: string): void {
   const { config, state } = x
   // no decision depends on an absent node
-  if (!x.asked(23, !config.uniqueQuorum && size(state.downNodes) !== 0 && isUndecided(x, group))) return
+  if (!x.asked(29, !config.uniqueQuorum && size(state.downNodes) !== 0 && isUndecided(x, group))) return
   x.emit(FilterSend$({
     kind: 'Cast',
     message: Down$({
       kind: 'Down',
-      at: valueAt(state.filters, group, '178:35').exchange.at,
+      at: valueAt(state.filters, group, '181:35').exchange.at,
       nodes: state.downNodes,
       witnessed: has(state.witnessedGroups, group),
     }),
@@ -805,13 +919,13 @@ function reportDown(x: ViewFilterWork, group: string): void {
 /** Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors. */
 function decideExchange(x: ViewFilterWork, group: string): void {
   const { config, self, state } = x
-  const x2 = valueAt(state.filters, group, '183:13').exchange
-  if (!x.asked(24, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
+  const x2 = valueAt(state.filters, group, '186:13').exchange
+  if (!x.asked(30, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
   x.emit(ExchangeDecided$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
   const it = outcomeOf(x2, config.uniqueQuorum)
   if (it.kind === 'Waits') {
     const { reason: why } = it
-    if (x.asked(25, !same(valueAt(state.filters, group, '188:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
+    if (x.asked(31, !same(valueAt(state.filters, group, '191:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
       publish(x, group, Blocks$({ kind: 'Blocks', reason: why }))
     }
     enter(x, group, Halted$({ kind: 'Halted', reason: why }))
@@ -829,11 +943,11 @@ function decideExchange(x: ViewFilterWork, group: string): void {
       }),
     )
     state.filters = x.wrote(
-      26,
+      32,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '193:9'), {
+        alter(valueAt(state.filters, group, '196:9'), {
           exchange: Exchange$({
             at: x2.at,
             reports: x2.reports,
@@ -844,17 +958,73 @@ function decideExchange(x: ViewFilterWork, group: string): void {
         }),
       ),
     )
-    const included = get(coming.members, self) === valueAt(state.filters, group, '194:58').incarnation
-    remember(x, group, Memory$({ view: coming.id, members: keysOf(coming.members), included }))
-    if (x.asked(27, !config.uniqueQuorum)) {
-      state.witnessedGroups = x.wrote(28, union(state.witnessedGroups, setOf<string>([group])))
-    }
-    if (x.asked(29, config.awaitsSaves)) {
-      state.unsavedViews = x.wrote(30, append(state.unsavedViews, UnsavedView$({ group, at: x2.at })))
-      x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
+    if (x.asked(33, x2.named === null)) {
+      storeWhenPermitted(x, group, coming)
     } else {
-      x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: x2.at }), group }))
+      storeView(x, group, coming)
     }
+  }
+}
+
+/** spec/groups/view-filter-authority.mu */
+function storeWhenPermitted(x: ViewFilterWork, group: string, coming: View): void {
+  const { state } = x
+  const reason2 = postponementOf(x, group, coming)
+  if (x.asked(
+    34,
+    reason2 === 'ForFencing' &&
+      reason2 !== valueAt(state.filters, group, 'spec/groups/view-filter-authority.mu:46:49').postponed,
+  )) {
+    publish(x, group, Blocks$({ kind: 'Blocks', reason: 'Unfenced' }))
+  }
+  state.filters = x.wrote(
+    35,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, 'spec/groups/view-filter-authority.mu:49:5'), { postponed: reason2 }),
+    ),
+  )
+  if (x.asked(36, reason2 === null)) {
+    storeView(x, group, coming)
+  }
+}
+
+/** spec/groups/view-filter-authority.mu */
+function reviewPostponed(x: ViewFilterWork): void {
+  const { state } = x
+  for (const [group, f] of pairs(state.filters)) {
+    const it = f.stage
+    matched: {
+      if (it.kind === 'Storing') {
+        const { coming } = it
+        if (x.asked(37, f.postponed !== null)) {
+          storeWhenPermitted(x, group, coming)
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+}
+
+/** spec/groups/view-filter-authority.mu */
+function storeView(x: ViewFilterWork, group: string, coming: View): void {
+  const { config, self, state } = x
+  const at2 = valueAt(state.filters, group, 'spec/groups/view-filter-authority.mu:61:14').exchange.at
+  const included = get(coming.members, self) ===
+    valueAt(state.filters, group, 'spec/groups/view-filter-authority.mu:62:54').incarnation
+  remember(x, group, Memory$({ view: coming.id, members: keysOf(coming.members), included }))
+  if (x.asked(38, !config.uniqueQuorum)) {
+    state.witnessedGroups = x.wrote(39, union(state.witnessedGroups, setOf<string>([group])))
+  }
+  if (x.asked(40, config.awaitsSaves)) {
+    state.unsavedViews = x.wrote(41, append(state.unsavedViews, UnsavedView$({ group, at: at2 })))
+    x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
+  } else {
+    x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: at2 }), group }))
   }
 }
 
@@ -867,13 +1037,17 @@ function installOrEvict(
 ): void {
   const { self, state } = x
   state.filters = x.wrote(
-    31,
-    put(state.filters, group, alter(valueAt(state.filters, group, '216:5'), { resigned: emptySet<NodeId>() })),
+    42,
+    put(state.filters, group, alter(valueAt(state.filters, group, '205:5'), { resigned: emptySet<NodeId>() })),
   )
-  const f = valueAt(state.filters, group, '217:13')
-  if (x.asked(32, get(coming.members, self) === f.incarnation)) {
+  const included = get(coming.members, self) === valueAt(state.filters, group, '206:54').incarnation
+  if (x.asked(43, included)) {
+    releaseWithheld(x, group)
+  }
+  const f = valueAt(state.filters, group, '208:13')
+  if (x.asked(44, included)) {
     state.filters = x.wrote(
-      33,
+      45,
       put(
         state.filters,
         group,
@@ -884,14 +1058,14 @@ function installOrEvict(
     for (const body2 of f.pending.items) {
       x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
     }
-  } else if (x.asked(34, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
+  } else if (x.asked(46, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
     state.filters = x.wrote(
-      35,
-      put(state.filters, group, alter(valueAt(state.filters, group, '223:7'), { standing: 'Evicted' })),
+      47,
+      put(state.filters, group, alter(valueAt(state.filters, group, '214:7'), { standing: 'Evicted' })),
     )
     publish(x, group, Evicts$({ kind: 'Evicts', view: coming, cause }))
     dropPending(x, group)
-  } else if (x.asked(36, f.standing === 'Active')) {
+  } else if (x.asked(48, f.standing === 'Active')) {
     publish(x, group, Blocks$({ kind: 'Blocks', reason: 'Superseded' }))
   }
 }
@@ -900,12 +1074,12 @@ function installOrEvict(
 function open(x: ViewFilterWork, group: string): void {
   const { config, state } = x
   // the group is known, or cannot be opened
-  if (!x.asked(37, !has(state.filters, group) && group !== '' && config.opens)) return
+  if (!x.asked(49, !has(state.filters, group) && group !== '' && config.opens)) return
   state.filters = x.wrote(
-    38,
+    50,
     put(state.filters, group, alter(newFilter(state.filterRing, 'Left'), { incarnation: state.incarnation })),
   )
-  if (x.asked(39, size(state.members) !== 0)) {
+  if (x.asked(51, size(state.members) !== 0)) {
     beginRing(x, group)
   }
 }
@@ -913,18 +1087,18 @@ function open(x: ViewFilterWork, group: string): void {
 function beginRing(x: ViewFilterWork, group: string): void {
   const { state } = x
   state.filters = x.wrote(
-    40,
+    52,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '254:5'), {
-        exchange: alter(valueAt(state.filters, group, '254:5').exchange, {
+      alter(valueAt(state.filters, group, '245:5'), {
+        exchange: alter(valueAt(state.filters, group, '245:5').exchange, {
           at: Stamp$({ ring: state.filterRing, round: 0 }),
         }),
       }),
     ),
   )
-  state.filters = x.wrote(41, put(state.filters, group, alter(valueAt(state.filters, group, '255:5'), { position: 0 })))
+  state.filters = x.wrote(53, put(state.filters, group, alter(valueAt(state.filters, group, '246:5'), { position: 0 })))
   publish(x, group, Nodes$({ kind: 'Nodes', members: state.ringNodes }))
   const quorate = state.verdict
   if (quorate !== null) {
@@ -935,19 +1109,19 @@ function beginRing(x: ViewFilterWork, group: string): void {
 
 function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
-  state.verdict = x.wrote(42, ringQuorate && mostTakePart(x))
-  state.early = x.wrote(43, null)
+  state.verdict = x.wrote(54, ringQuorate && mostTakePart(x))
+  state.early = x.wrote(55, null)
 }
 
 function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
   const { state } = x
   state.filters = x.wrote(
-    44,
+    56,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '301:5'), {
-        steady: valueAt(state.filters, group, '301:30').steady && quorate,
+      alter(valueAt(state.filters, group, '293:5'), {
+        steady: valueAt(state.filters, group, '293:30').steady && quorate,
       }),
     ),
   )
@@ -957,17 +1131,17 @@ function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
 function noteResignation(x: ViewFilterWork, group: string, peer: NodeId, which: number): void {
   const { state } = x
   // the process is not in this node's view
-  if (!x.asked(45, valueAt(state.filters, group, '360:10').view !== null)) return
-  const v = valueAt(state.filters, group, '360:10').view
+  if (!x.asked(57, valueAt(state.filters, group, '353:10').view !== null)) return
+  const v = valueAt(state.filters, group, '353:10').view
   if (v !== null) {
-    if (!x.asked(46, get(v.members, peer) === which)) return // the process is not in this node's view
+    if (!x.asked(58, get(v.members, peer) === which)) return // the process is not in this node's view
     state.filters = x.wrote(
-      47,
+      59,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '362:5'), {
-          resigned: union(valueAt(state.filters, group, '362:32').resigned, setOf<NodeId>([peer])),
+        alter(valueAt(state.filters, group, '355:5'), {
+          resigned: union(valueAt(state.filters, group, '355:32').resigned, setOf<NodeId>([peer])),
         }),
       ),
     )
@@ -977,16 +1151,16 @@ function noteResignation(x: ViewFilterWork, group: string, peer: NodeId, which: 
 function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report): void {
   const { state } = x
   // the message belongs to another exchange
-  if (!x.asked(48, same(r.at, valueAt(state.filters, group, '366:18').exchange.at))) return
-  if (!x.asked(49, isUndecided(x, group))) return // decided
+  if (!x.asked(60, same(r.at, valueAt(state.filters, group, '359:18').exchange.at))) return
+  if (!x.asked(61, isUndecided(x, group))) return // decided
   state.filters = x.wrote(
-    50,
+    62,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '368:5'), {
-        exchange: alter(valueAt(state.filters, group, '368:5').exchange, {
-          reports: put(valueAt(state.filters, group, '368:5').exchange.reports, peer, r),
+      alter(valueAt(state.filters, group, '361:5'), {
+        exchange: alter(valueAt(state.filters, group, '361:5').exchange, {
+          reports: put(valueAt(state.filters, group, '361:5').exchange.reports, peer, r),
         }),
       }),
     ),
@@ -997,25 +1171,25 @@ function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report
 function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   // the message belongs to another exchange
-  if (!x.asked(51, same(stamp, valueAt(state.filters, group, '373:19').exchange.at))) return
-  if (!x.asked(52, valueAt(state.filters, group, '374:10').stage.kind === 'Storing')) return // not asked
-  const it = valueAt(state.filters, group, '374:10').stage
+  if (!x.asked(63, same(stamp, valueAt(state.filters, group, '366:19').exchange.at))) return
+  if (!x.asked(64, valueAt(state.filters, group, '367:10').stage.kind === 'Storing')) return // not asked
+  const it = valueAt(state.filters, group, '367:10').stage
   if (it.kind === 'Storing') {
     const { coming, ready: before2, cause, superseded } = it
     const ready = union(before2, setOf<NodeId>([peer]))
-    if (x.asked(53, subset(state.members, ready))) {
+    if (x.asked(65, subset(state.members, ready))) {
       enter(x, group, Running$({ kind: 'Running', id: coming.id, nodes: keysOf(coming.members), superseded }))
       const departures = departuresFrom(
-        valueAt(state.filters, group, '378:39').exchange,
+        valueAt(state.filters, group, '371:39').exchange,
         coming,
-        valueAt(state.filters, group, '378:72').resigned,
+        valueAt(state.filters, group, '371:72').resigned,
       )
       state.filters = x.wrote(
-        54,
+        66,
         put(
           state.filters,
           group,
-          alter(valueAt(state.filters, group, '379:7'), {
+          alter(valueAt(state.filters, group, '372:7'), {
             exchange: Exchange$({
               at: stamp,
               reports: emptyMap<NodeId, Report>(),
@@ -1035,18 +1209,18 @@ function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Sta
 
 function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: NodeId): void {
   const { state } = x
-  const f = valueAt(state.filters, group, '387:13')
-  if (!x.asked(55, same(stamp, f.exchange.at))) return // no decision is pending
-  if (x.asked(56, has(contenders(f.stage), who))) {
+  const f = valueAt(state.filters, group, '380:13')
+  if (!x.asked(67, same(stamp, f.exchange.at))) return // no decision is pending
+  if (x.asked(68, has(contenders(f.stage), who))) {
     nextRound(x, group, who)
-  } else if (x.asked(57, f.stage.kind === 'Halted' && isEligible(f.exchange, who))) {
+  } else if (x.asked(69, f.stage.kind === 'Halted' && isEligible(f.exchange, who))) {
     state.filters = x.wrote(
-      58,
+      70,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '392:7'), {
-          exchange: alter(valueAt(state.filters, group, '392:7').exchange, { named: who }),
+        alter(valueAt(state.filters, group, '385:7'), {
+          exchange: alter(valueAt(state.filters, group, '385:7').exchange, { named: who }),
         }),
       ),
     )
@@ -1062,14 +1236,14 @@ function receiveDown(
   witnessed: boolean,
 ): void {
   const { state } = x
-  const x2 = valueAt(state.filters, group, '398:13').exchange
-  if (!x.asked(59, same(stamp, x2.at) && isUndecided(x, group))) return // no decision is pending
+  const x2 = valueAt(state.filters, group, '391:13').exchange
+  if (!x.asked(71, same(stamp, x2.at) && isUndecided(x, group))) return // no decision is pending
   state.filters = x.wrote(
-    60,
+    72,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '400:5'), {
+      alter(valueAt(state.filters, group, '393:5'), {
         exchange: alter(x2, {
           down: union(x2.down, nodes),
           witnessed: union(x2.witnessed, witnessed ? nodes : emptySet<NodeId>()),
@@ -1114,8 +1288,23 @@ function memoryOf({ state }: ViewFilterReading, group: string): Memory | null {
 }
 
 function isUndecided({ state }: ViewFilterReading, group: string): boolean {
-  return same(valueAt(state.filters, group, '143:39').stage, Reporting$({ kind: 'Reporting' })) ||
-    valueAt(state.filters, group, '143:76').stage.kind === 'Halted'
+  return same(valueAt(state.filters, group, '145:39').stage, Reporting$({ kind: 'Reporting' })) ||
+    valueAt(state.filters, group, '145:76').stage.kind === 'Halted'
+}
+
+/** spec/groups/view-filter-authority.mu */
+function postponementOf({ config, state }: ViewFilterReading, group: string, coming: View): Postponement | null {
+  if (!config.hasCib) {
+    return null
+  }
+  const lost = without(
+    union(missing(valueAt(state.filters, group, 'spec/groups/view-filter-authority.mu:37:24').exchange), coming.left),
+    state.ringNodes,
+  )
+  if (config.awaitsFencing && meets(lost, without(state.unfencedNodes ?? emptySet<NodeId>(), state.downNodes))) {
+    return 'ForFencing'
+  }
+  return same(state.authorisedRing, state.filterRing) && state.unfencedNodes !== null ? null : 'ForAuthority'
 }
 
 /** Any two quorums must share a node that stores views, so a majority of the participants is required too. */
@@ -1152,6 +1341,8 @@ const settings: Settings<ViewFilterConfig> = {
     { name: 'participants', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } }, optional: true },
     { name: 'present', shape: { kind: 'bool' }, optional: true },
     { name: 'uniqueQuorum', shape: { kind: 'bool' }, optional: true },
+    { name: 'hasCib', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsFencing', shape: { kind: 'bool' }, optional: true },
     { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
@@ -1161,6 +1352,8 @@ const settings: Settings<ViewFilterConfig> = {
     participants: () => null,
     present: () => true,
     uniqueQuorum: () => true,
+    hasCib: () => false,
+    awaitsFencing: () => true,
     awaitsSaves: () => true,
   },
   requires: [
@@ -1176,116 +1369,133 @@ const sites: readonly Site[] = [
   /* 1 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 47, column: 7, text: 'filters[group].standing := Left', field: 'filters' },
   /* 2 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 65, column: 10, text: 'isInView(f)', reason: 'no view is open' },
   /* 3 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 66, column: 10, text: 'idOf(f.view) == Some(id)', reason: 'sent in another view' },
-  /* 4 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 67, column: 8, text: 'peer == self' },
-  /* 5 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 67, column: 23, text: 'filters[group].pending := drop(f.pending, 1)', field: 'filters' },
-  /* 6 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 73, column: 8, text: 'filters[group].pending != []' },
-  /* 7 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 74, column: 5, text: 'filters[group].pending := []', field: 'filters' },
-  /* 8 */ { kind: 'assign', file, line: 126, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
-  /* 9 */ { kind: 'when', file, line: 127, column: 10, text: 'group == ""', reason: 'it is a further group' },
-  /* 10 */ { kind: 'assign', file, line: 129, column: 20, text: 'become Exchanging', field: 'phase' },
-  /* 11 */ { kind: 'assign', file, line: 130, column: 20, text: 'become Blocked', field: 'phase' },
-  /* 12 */ { kind: 'assign', file, line: 131, column: 30, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 132, column: 12, text: 'become Stable', field: 'phase' },
-  /* 14 */ { kind: 'if', file, line: 140, column: 8, text: 'group == ""' },
-  /* 15 */ { kind: 'assign', file, line: 140, column: 22, text: 'memory := Some(latest)', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 140, column: 54, text: 'memories[group] := latest', field: 'memories' },
-  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
-  /* 18 */ { kind: 'assign', file, line: 155, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
-  /* 19 */ { kind: 'when', file, line: 162, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 20 */ { kind: 'assign', file, line: 163, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
-  /* 21 */ { kind: 'assign', file, line: 164, column: 5, text: 'filters[group].position := 0', field: 'filters' },
-  /* 22 */ { kind: 'when', file, line: 170, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 23 */ { kind: 'when', file, line: 177, column: 10, text: 'not config.uniqueQuorum and downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
-  /* 24 */ { kind: 'when', file, line: 184, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
-  /* 25 */ { kind: 'if', file, line: 188, column: 12, text: 'filters[group].stage != Halted(why)' },
-  /* 26 */ { kind: 'assign', file, line: 193, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
-  /* 27 */ { kind: 'if', file, line: 196, column: 12, text: 'not config.uniqueQuorum' },
-  /* 28 */ { kind: 'assign', file, line: 196, column: 38, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
-  /* 29 */ { kind: 'if', file, line: 197, column: 12, text: 'config.awaitsSaves' },
-  /* 30 */ { kind: 'assign', file, line: 198, column: 11, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))', field: 'unsavedViews' },
-  /* 31 */ { kind: 'assign', file, line: 216, column: 5, text: 'filters[group].resigned := {}', field: 'filters' },
-  /* 32 */ { kind: 'if', file, line: 218, column: 8, text: 'get(coming.members, self) == Some(f.incarnation)' },
-  /* 33 */ { kind: 'assign', file, line: 219, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
-  /* 34 */ { kind: 'if', file, line: 222, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
-  /* 35 */ { kind: 'assign', file, line: 223, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
-  /* 36 */ { kind: 'if', file, line: 226, column: 15, text: 'f.standing == Active' },
-  /* 37 */ { kind: 'when', file, line: 248, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
-  /* 38 */ { kind: 'assign', file, line: 249, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
-  /* 39 */ { kind: 'if', file, line: 250, column: 8, text: 'members != {}' },
-  /* 40 */ { kind: 'assign', file, line: 254, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
-  /* 41 */ { kind: 'assign', file, line: 255, column: 5, text: 'filters[group].position := 0', field: 'filters' },
-  /* 42 */ { kind: 'assign', file, line: 297, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
-  /* 43 */ { kind: 'assign', file, line: 298, column: 5, text: 'early := None', field: 'early' },
-  /* 44 */ { kind: 'assign', file, line: 301, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
-  /* 45 */ { kind: 'when', file, line: 360, column: 10, text: 'filters[group].view is Some(v) and get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
-  /* 46 */ { kind: 'when', file, line: 360, column: 45, text: 'get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
-  /* 47 */ { kind: 'assign', file, line: 362, column: 5, text: 'filters[group].resigned := filters[group].resigned + { peer }', field: 'filters' },
-  /* 48 */ { kind: 'when', file, line: 366, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
-  /* 49 */ { kind: 'when', file, line: 367, column: 10, text: 'isUndecided(group)', reason: 'decided' },
-  /* 50 */ { kind: 'assign', file, line: 368, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
-  /* 51 */ { kind: 'when', file, line: 373, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
-  /* 52 */ { kind: 'when', file, line: 374, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
-  /* 53 */ { kind: 'if', file, line: 376, column: 8, text: 'members subset ready' },
-  /* 54 */ { kind: 'assign', file, line: 379, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
-  /* 55 */ { kind: 'when', file, line: 388, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
-  /* 56 */ { kind: 'if', file, line: 389, column: 8, text: 'who in contenders(f.stage)' },
-  /* 57 */ { kind: 'if', file, line: 391, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
-  /* 58 */ { kind: 'assign', file, line: 392, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
-  /* 59 */ { kind: 'when', file, line: 399, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
-  /* 60 */ { kind: 'assign', file, line: 400, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
-  /* 61 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 12, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
-  /* 62 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 13, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 63 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 14, column: 5, text: 'filters[group] := filters[group] with { incarnation: incarnation, standing: Clean, view: None, company: {}, steady: false }', field: 'filters' },
-  /* 64 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 10, text: 'get(filters, group) is Some(f) and f.standing == Left', reason: 'only a process that left can rejoin' },
-  /* 65 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 45, text: 'f.standing == Left', reason: 'only a process that left can rejoin' },
-  /* 66 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 31, column: 5, text: 'filters[group] := f with { standing: Active, view: own, company: { self }, steady: false }', field: 'filters' },
-  /* 67 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 32, column: 39, text: 'later(m.view, id)' },
-  /* 68 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 10, text: 'get(filters, group) is Some(f) and f.standing in { Clean, Active }', reason: 'it is not in the group' },
-  /* 69 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 45, text: 'f.standing in { Clean, Active }', reason: 'it is not in the group' },
-  /* 70 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 40, column: 8, text: 'asked' },
-  /* 71 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 54, column: 43, text: 'f.standing in { Clean, Active }' },
-  /* 72 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 55, column: 7, text: 'filters[group].pending := append(f.pending, body)', field: 'filters' },
-  /* 73 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 12, text: 'f.view is Some(v) and isInView(f) and not closing', reason: 'it waits for the next view' },
-  /* 74 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 34, text: 'isInView(f) and not closing', reason: 'it waits for the next view' },
-  /* 75 */ { kind: 'when', file, line: 208, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
-  /* 76 */ { kind: 'assign', file, line: 210, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
-  /* 77 */ { kind: 'when', file, line: 211, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
-  /* 78 */ { kind: 'when', file, line: 211, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
-  /* 79 */ { kind: 'when', file, line: 234, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 80 */ { kind: 'assign', file, line: 235, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 81 */ { kind: 'if', file, line: 236, column: 8, text: 'config.enabled' },
-  /* 82 */ { kind: 'assign', file, line: 236, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
-  /* 83 */ { kind: 'where', file, line: 237, column: 30, text: 'memoryOwner != ""' },
-  /* 84 */ { kind: 'assign', file, line: 238, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
-  /* 85 */ { kind: 'assign', file, line: 239, column: 7, text: 'memory := None', field: 'memory' },
-  /* 86 */ { kind: 'if', file, line: 241, column: 8, text: 'config.firstName in memories' },
-  /* 87 */ { kind: 'assign', file, line: 241, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
-  /* 88 */ { kind: 'assign', file, line: 242, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
-  /* 89 */ { kind: 'assign', file, line: 243, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
-  /* 90 */ { kind: 'when', file, line: 262, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 91 */ { kind: 'assign', file, line: 263, column: 5, text: 'closing := true', field: 'closing' },
-  /* 92 */ { kind: 'assign', file, line: 265, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
-  /* 93 */ { kind: 'when', file, line: 269, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 94 */ { kind: 'assign', file, line: 270, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
-  /* 95 */ { kind: 'assign', file, line: 275, column: 5, text: 'filterRing := ring', field: 'filterRing' },
-  /* 96 */ { kind: 'assign', file, line: 276, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
-  /* 97 */ { kind: 'assign', file, line: 277, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
-  /* 98 */ { kind: 'assign', file, line: 278, column: 5, text: 'closing := false', field: 'closing' },
-  /* 99 */ { kind: 'assign', file, line: 279, column: 5, text: 'downNodes := {}', field: 'downNodes' },
-  /* 100 */ { kind: 'assign', file, line: 280, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 101 */ { kind: 'where', file, line: 281, column: 34, text: 'result.ring == ring' },
-  /* 102 */ { kind: 'assign', file, line: 286, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
-  /* 103 */ { kind: 'when', file, line: 287, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
-  /* 104 */ { kind: 'if', file, line: 292, column: 10, text: 'verdict != before and isUndecided(group)' },
-  /* 105 */ { kind: 'when', file, line: 316, column: 10, text: '(config.enabled or config.opens) and not nodes - ringNodes subset downNodes', reason: 'no group can wait for these nodes' },
-  /* 106 */ { kind: 'assign', file, line: 318, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
-  /* 107 */ { kind: 'when', file, line: 326, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
-  /* 108 */ { kind: 'when', file, line: 326, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
-  /* 109 */ { kind: 'when', file, line: 328, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
-  /* 110 */ { kind: 'when', file, line: 341, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 111 */ { kind: 'if', file, line: 342, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
-  /* 112 */ { kind: 'when', file, line: 343, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
-  /* 113 */ { kind: 'if', file, line: 352, column: 12, text: 'peer == self and which == filters[group].incarnation' },
+  /* 4 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 67, column: 8, text: 'stable' },
+  /* 5 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 70, column: 7, text: 'filters[group].withheld := append(f.withheld, WithheldMessage(from: peer, body))', field: 'filters' },
+  /* 6 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 74, column: 8, text: 'peer == self' },
+  /* 7 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 74, column: 23, text: 'filters[group].pending := drop(filters[group].pending, 1)', field: 'filters' },
+  /* 8 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 80, column: 10, text: 'filters[group].view is Some(last)', reason: 'the process has had no view' },
+  /* 9 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 82, column: 5, text: 'filters[group].withheld := []', field: 'filters' },
+  /* 10 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 88, column: 8, text: 'filters[group].pending != []' },
+  /* 11 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 91, column: 5, text: 'filters[group].withheld := []', field: 'filters' },
+  /* 12 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 92, column: 5, text: 'filters[group].pending := []', field: 'filters' },
+  /* 13 */ { kind: 'assign', file, line: 128, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
+  /* 14 */ { kind: 'when', file, line: 129, column: 10, text: 'group == ""', reason: 'it is a further group' },
+  /* 15 */ { kind: 'assign', file, line: 131, column: 20, text: 'become Exchanging', field: 'phase' },
+  /* 16 */ { kind: 'assign', file, line: 132, column: 20, text: 'become Blocked', field: 'phase' },
+  /* 17 */ { kind: 'assign', file, line: 133, column: 30, text: 'become Installing', field: 'phase' },
+  /* 18 */ { kind: 'assign', file, line: 134, column: 12, text: 'become Stable', field: 'phase' },
+  /* 19 */ { kind: 'if', file, line: 142, column: 8, text: 'group == ""' },
+  /* 20 */ { kind: 'assign', file, line: 142, column: 22, text: 'memory := Some(latest)', field: 'memory' },
+  /* 21 */ { kind: 'assign', file, line: 142, column: 54, text: 'memories[group] := latest', field: 'memories' },
+  /* 22 */ { kind: 'assign', file, line: 149, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
+  /* 23 */ { kind: 'assign', file, line: 157, column: 5, text: 'filters[group].postponed := None', field: 'filters' },
+  /* 24 */ { kind: 'assign', file, line: 158, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
+  /* 25 */ { kind: 'when', file, line: 165, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 26 */ { kind: 'assign', file, line: 166, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
+  /* 27 */ { kind: 'assign', file, line: 167, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 28 */ { kind: 'when', file, line: 173, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 29 */ { kind: 'when', file, line: 180, column: 10, text: 'not config.uniqueQuorum and downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
+  /* 30 */ { kind: 'when', file, line: 187, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
+  /* 31 */ { kind: 'if', file, line: 191, column: 12, text: 'filters[group].stage != Halted(why)' },
+  /* 32 */ { kind: 'assign', file, line: 196, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
+  /* 33 */ { kind: 'if', file, line: 197, column: 12, text: 'x.named == None' },
+  /* 34 */ { kind: 'if', file: 'spec/groups/view-filter-authority.mu', line: 46, column: 8, text: 'reason == Some(ForFencing) and reason != filters[group].postponed' },
+  /* 35 */ { kind: 'assign', file: 'spec/groups/view-filter-authority.mu', line: 49, column: 5, text: 'filters[group].postponed := reason', field: 'filters' },
+  /* 36 */ { kind: 'if', file: 'spec/groups/view-filter-authority.mu', line: 50, column: 8, text: 'reason == None' },
+  /* 37 */ { kind: 'where', file: 'spec/groups/view-filter-authority.mu', line: 54, column: 50, text: 'f.postponed != None' },
+  /* 38 */ { kind: 'if', file: 'spec/groups/view-filter-authority.mu', line: 64, column: 8, text: 'not config.uniqueQuorum' },
+  /* 39 */ { kind: 'assign', file: 'spec/groups/view-filter-authority.mu', line: 64, column: 34, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
+  /* 40 */ { kind: 'if', file: 'spec/groups/view-filter-authority.mu', line: 65, column: 8, text: 'config.awaitsSaves' },
+  /* 41 */ { kind: 'assign', file: 'spec/groups/view-filter-authority.mu', line: 66, column: 7, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at))', field: 'unsavedViews' },
+  /* 42 */ { kind: 'assign', file, line: 205, column: 5, text: 'filters[group].resigned := {}', field: 'filters' },
+  /* 43 */ { kind: 'if', file, line: 207, column: 8, text: 'included' },
+  /* 44 */ { kind: 'if', file, line: 209, column: 8, text: 'included' },
+  /* 45 */ { kind: 'assign', file, line: 210, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
+  /* 46 */ { kind: 'if', file, line: 213, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
+  /* 47 */ { kind: 'assign', file, line: 214, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
+  /* 48 */ { kind: 'if', file, line: 217, column: 15, text: 'f.standing == Active' },
+  /* 49 */ { kind: 'when', file, line: 239, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
+  /* 50 */ { kind: 'assign', file, line: 240, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
+  /* 51 */ { kind: 'if', file, line: 241, column: 8, text: 'members != {}' },
+  /* 52 */ { kind: 'assign', file, line: 245, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
+  /* 53 */ { kind: 'assign', file, line: 246, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 54 */ { kind: 'assign', file, line: 289, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
+  /* 55 */ { kind: 'assign', file, line: 290, column: 5, text: 'early := None', field: 'early' },
+  /* 56 */ { kind: 'assign', file, line: 293, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
+  /* 57 */ { kind: 'when', file, line: 353, column: 10, text: 'filters[group].view is Some(v) and get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
+  /* 58 */ { kind: 'when', file, line: 353, column: 45, text: 'get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
+  /* 59 */ { kind: 'assign', file, line: 355, column: 5, text: 'filters[group].resigned := filters[group].resigned + { peer }', field: 'filters' },
+  /* 60 */ { kind: 'when', file, line: 359, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 61 */ { kind: 'when', file, line: 360, column: 10, text: 'isUndecided(group)', reason: 'decided' },
+  /* 62 */ { kind: 'assign', file, line: 361, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
+  /* 63 */ { kind: 'when', file, line: 366, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 64 */ { kind: 'when', file, line: 367, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
+  /* 65 */ { kind: 'if', file, line: 369, column: 8, text: 'members subset ready' },
+  /* 66 */ { kind: 'assign', file, line: 372, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
+  /* 67 */ { kind: 'when', file, line: 381, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
+  /* 68 */ { kind: 'if', file, line: 382, column: 8, text: 'who in contenders(f.stage)' },
+  /* 69 */ { kind: 'if', file, line: 384, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
+  /* 70 */ { kind: 'assign', file, line: 385, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
+  /* 71 */ { kind: 'when', file, line: 392, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
+  /* 72 */ { kind: 'assign', file, line: 393, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
+  /* 73 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 12, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 74 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 13, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 75 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 14, column: 5, text: 'filters[group] := filters[group] with { incarnation: incarnation, standing: Clean, view: None, company: {}, steady: false }', field: 'filters' },
+  /* 76 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 10, text: 'get(filters, group) is Some(f) and f.standing == Left', reason: 'only a process that left can rejoin' },
+  /* 77 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 45, text: 'f.standing == Left', reason: 'only a process that left can rejoin' },
+  /* 78 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 31, column: 5, text: 'filters[group] := f with { standing: Active, view: own, company: { self }, steady: false }', field: 'filters' },
+  /* 79 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 32, column: 39, text: 'later(m.view, id)' },
+  /* 80 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 10, text: 'get(filters, group) is Some(f) and f.standing in { Clean, Active }', reason: 'it is not in the group' },
+  /* 81 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 45, text: 'f.standing in { Clean, Active }', reason: 'it is not in the group' },
+  /* 82 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 40, column: 8, text: 'asked' },
+  /* 83 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 54, column: 43, text: 'f.standing in { Clean, Active }' },
+  /* 84 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 55, column: 7, text: 'filters[group].pending := append(f.pending, body)', field: 'filters' },
+  /* 85 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 12, text: 'f.view is Some(v) and isInView(f) and not closing', reason: 'it waits for the next view' },
+  /* 86 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 34, text: 'isInView(f) and not closing', reason: 'it waits for the next view' },
+  /* 87 */ { kind: 'when', file: 'spec/groups/view-filter-authority.mu', line: 25, column: 10, text: 'config.hasCib', reason: 'quorum alone decides' },
+  /* 88 */ { kind: 'assign', file: 'spec/groups/view-filter-authority.mu', line: 26, column: 5, text: 'authorisedRing := if mayAct then Some(ring) else None', field: 'authorisedRing' },
+  /* 89 */ { kind: 'when', file: 'spec/groups/view-filter-authority.mu', line: 30, column: 10, text: 'config.hasCib and ring == filterRing', reason: 'no view of that ring waits' },
+  /* 90 */ { kind: 'assign', file: 'spec/groups/view-filter-authority.mu', line: 31, column: 5, text: 'unfencedNodes := Some(nodes)', field: 'unfencedNodes' },
+  /* 91 */ { kind: 'when', file: 'spec/groups/view-filter-authority.mu', line: 74, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
+  /* 92 */ { kind: 'assign', file: 'spec/groups/view-filter-authority.mu', line: 76, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
+  /* 93 */ { kind: 'when', file: 'spec/groups/view-filter-authority.mu', line: 77, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 94 */ { kind: 'when', file: 'spec/groups/view-filter-authority.mu', line: 77, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 95 */ { kind: 'when', file, line: 225, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 96 */ { kind: 'assign', file, line: 226, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 97 */ { kind: 'if', file, line: 227, column: 8, text: 'config.enabled' },
+  /* 98 */ { kind: 'assign', file, line: 227, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
+  /* 99 */ { kind: 'where', file, line: 228, column: 30, text: 'memoryOwner != ""' },
+  /* 100 */ { kind: 'assign', file, line: 229, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
+  /* 101 */ { kind: 'assign', file, line: 230, column: 7, text: 'memory := None', field: 'memory' },
+  /* 102 */ { kind: 'if', file, line: 232, column: 8, text: 'config.firstName in memories' },
+  /* 103 */ { kind: 'assign', file, line: 232, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
+  /* 104 */ { kind: 'assign', file, line: 233, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
+  /* 105 */ { kind: 'assign', file, line: 234, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
+  /* 106 */ { kind: 'when', file, line: 253, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 107 */ { kind: 'assign', file, line: 254, column: 5, text: 'closing := true', field: 'closing' },
+  /* 108 */ { kind: 'assign', file, line: 256, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
+  /* 109 */ { kind: 'when', file, line: 260, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 110 */ { kind: 'assign', file, line: 261, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
+  /* 111 */ { kind: 'assign', file, line: 266, column: 5, text: 'filterRing := ring', field: 'filterRing' },
+  /* 112 */ { kind: 'assign', file, line: 267, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
+  /* 113 */ { kind: 'assign', file, line: 268, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
+  /* 114 */ { kind: 'assign', file, line: 269, column: 5, text: 'closing := false', field: 'closing' },
+  /* 115 */ { kind: 'assign', file, line: 270, column: 5, text: 'downNodes := {}', field: 'downNodes' },
+  /* 116 */ { kind: 'assign', file, line: 271, column: 5, text: 'unfencedNodes := None', field: 'unfencedNodes' },
+  /* 117 */ { kind: 'assign', file, line: 272, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 118 */ { kind: 'where', file, line: 273, column: 34, text: 'result.ring == ring' },
+  /* 119 */ { kind: 'assign', file, line: 278, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 120 */ { kind: 'when', file, line: 279, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
+  /* 121 */ { kind: 'if', file, line: 284, column: 10, text: 'verdict != before and isUndecided(group)' },
+  /* 122 */ { kind: 'when', file, line: 308, column: 10, text: '(config.enabled or config.opens) and not nodes - ringNodes subset downNodes', reason: 'no group can wait for these nodes' },
+  /* 123 */ { kind: 'assign', file, line: 310, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
+  /* 124 */ { kind: 'when', file, line: 319, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
+  /* 125 */ { kind: 'when', file, line: 319, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
+  /* 126 */ { kind: 'when', file, line: 321, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
+  /* 127 */ { kind: 'when', file, line: 334, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 128 */ { kind: 'if', file, line: 335, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
+  /* 129 */ { kind: 'when', file, line: 336, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 130 */ { kind: 'if', file, line: 345, column: 12, text: 'peer == self and which == filters[group].incarnation' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
@@ -1304,6 +1514,8 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
     { name: 'unsavedViews', shape: { kind: 'list', of: UnsavedViewShape }, durable: false },
     { name: 'downNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'witnessedGroups', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'authorisedRing', shape: { kind: 'option', of: RingShape }, durable: false },
+    { name: 'unfencedNodes', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } }, durable: false },
   ],
   fresh,
   react,
@@ -1315,6 +1527,8 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
     | RejoinWithState
     | LeaveGroup
     | ToGroup
+    | AuthorityChanged
+    | FencingDue
     | SaveEnded
     | FilterTransitional
     | RingInstalled
@@ -1339,6 +1553,8 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
     RejoinWithStateShape,
     LeaveGroupShape,
     ToGroupShape,
+    AuthorityChangedShape,
+    FencingDueShape,
     SaveEndedShape,
     FilterTransitionalShape,
     RingInstalledShape,

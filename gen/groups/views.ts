@@ -16,6 +16,7 @@ import {
   pairs,
   put,
   size,
+  take,
   union,
   without,
 } from '../../src/core/ops.ts'
@@ -71,8 +72,14 @@ import {
 } from '../groups/view-filter-messages.ts'
 import { $hashes } from '../hashes.ts'
 import {
+  type AwaitStability,
+  AwaitStabilityShape,
   type Deliver,
   DeliverShape,
+  type GroupMessage,
+  GroupMessageShape,
+  type MessagesStable,
+  MessagesStableShape,
   type Multicast,
   MulticastShape,
   type Payload,
@@ -98,6 +105,10 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * Messages. The filters' messages travel as `FilterMcast` in the ring's total order, or as `OpenedMcast` for an opened group. On a new
  * ring they are held until the services have synchronised. On the wire each is a multicast to a CPG group that no process joins, so
  * corosync orders it and delivers it to no client. Clients use the `View…` signals below.
+ *
+ * An application's message reaches the filter only when every member of the ring has received it, and later messages wait behind it.
+ * This needs no flag from the sender, so it also holds beside earlier releases. If the ring ends first, the filter withholds the message
+ * unless its process continues. `Viewed2Loses` (groups/models/unstable-messages) checks that.
  *
  * In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
  * `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
@@ -168,7 +179,12 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
+export type ViewDropped = Rec & {
+  readonly kind: 'ViewDropped'
+  readonly client: number
+  readonly count: number
+  readonly doubtful: number
+}
 
 /** To a client: its leave is complete. */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
@@ -177,6 +193,8 @@ export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: numbe
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
+
+export type Arrival = Rec & { readonly group: string; readonly from: NodeId; readonly message: GroupMessage }
 
 export const ViewResultShape: EnumShape = {
   kind: 'enum',
@@ -266,7 +284,11 @@ export const ViewDroppedShape: RecordShape = {
   kind: 'record',
   name: 'ViewDropped',
   tag: true,
-  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'count', shape: { kind: 'int' } }],
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'count', shape: { kind: 'int' } },
+    { name: 'doubtful', shape: { kind: 'int' } },
+  ],
 }
 
 export const ViewLeftShape: RecordShape = {
@@ -289,6 +311,17 @@ export const ProcessShape: RecordShape = {
   fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'presence', shape: PresenceShape }],
 }
 
+export const ArrivalShape: RecordShape = {
+  kind: 'record',
+  name: 'Arrival',
+  tag: false,
+  fields: [
+    { name: 'group', shape: { kind: 'text' } },
+    { name: 'from', shape: { kind: 'node' } },
+    { name: 'message', shape: GroupMessageShape },
+  ],
+}
+
 const ViewAnswer$ = maker<ViewAnswer>('kind', 'client', 'result')
 const Process$ = maker<Process>('client', 'presence')
 const Restarted$ = maker<Restarted>('kind', 'group')
@@ -296,16 +329,18 @@ const RejoinWithState$ = maker<RejoinWithState>('kind', 'known', 'group')
 const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
 const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event', 'departures', 'down')
 const ViewDeliver$ = maker<ViewDeliver>('kind', 'client', 'view', 'body', 'node')
-const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count')
+const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count', 'doubtful')
 const FilterMcast$ = maker<Payload>('kind', 'group', 'message')
 const OpenedMcast$ = maker<Payload>('kind', 'group', 'participants', 'message')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
 const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 const LeaveGroup$ = maker<LeaveGroup>('kind', 'group', 'asked')
 const ViewLeft$ = maker<ViewLeft>('kind', 'client')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group', 'stable')
+const Arrival$ = maker<Arrival>('group', 'from', 'message')
+const AwaitStability$ = maker<AwaitStability>('kind', 'ring')
 
 /**
  * The size of the largest message. Clients split larger data, because a node retains each message until it is delivered back, and
@@ -348,6 +383,11 @@ export interface ViewsState {
   readonly synchronised: boolean
   /** The messages that wait for the end of the synchronisation. */
   readonly held: List<Payload>
+  /**
+   * The delivered messages that some member may still lack. The pending `AwaitStability` covers the first `awaitedArrivals`.
+   */
+  readonly arrivals: List<Arrival>
+  readonly awaitedArrivals: number
   readonly armed: SortedSet<Named>
 }
 
@@ -364,6 +404,8 @@ function fresh(): ViewsState {
     ring: null,
     synchronised: false,
     held: List.of<Payload>(),
+    arrivals: List.of<Arrival>(),
+    awaitedArrivals: 0,
     armed: emptySet(),
   }
 }
@@ -377,6 +419,8 @@ function copy(state: ViewsState): Open<ViewsState> {
     ring: state.ring,
     synchronised: state.synchronised,
     held: state.held,
+    arrivals: state.arrivals,
+    awaitedArrivals: state.awaitedArrivals,
     armed: state.armed,
   }
 }
@@ -400,6 +444,7 @@ function react(name: string): Reaction<ViewsWork> {
       'of another service',
       (x, { body }) => onDeliver(x, body as Deliver),
     ))
+    .with('MessagesStable', () => (x, { body }) => onMessagesStable(x, body as MessagesStable))
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
@@ -411,11 +456,11 @@ function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: 
   const { state } = x
   const result = admission(x, client, name2, known, opens)
   x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
-  if (!x.asked(3, result === 'Ok')) return x.refuse(3) // it may not join now
+  if (!x.asked(10, result === 'Ok')) return x.refuse(10) // it may not join now
   const group = keyOf(x, name2)
-  state.attendees = x.wrote(4, put(state.attendees, group, Process$({ client, presence: 'Present' })))
+  state.attendees = x.wrote(11, put(state.attendees, group, Process$({ client, presence: 'Present' })))
   if (known === null) {
-    state.evictedFrom = x.wrote(5, without(state.evictedFrom, setOf<string>([group])))
+    state.evictedFrom = x.wrote(12, without(state.evictedFrom, setOf<string>([group])))
     x.emit(Restarted$({ kind: 'Restarted', group }))
   } else {
     x.emit(RejoinWithState$({ kind: 'Returns', known, group }))
@@ -427,7 +472,7 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const group = groupOf(x, client)
   matched: {
     if (group !== null) {
-      if (x.asked(6, valueAt(state.attendees, group, '139:43').presence !== 'Going')) {
+      if (x.asked(13, valueAt(state.attendees, group, '149:43').presence !== 'Going')) {
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'Ok' }))
         beginLeave(x, group, true)
         break matched
@@ -442,11 +487,11 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
 
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
-  if (!x.asked(7, groupOf(x, client) !== null)) return x.refuse(7) // its process is in no group
+  if (!x.asked(14, groupOf(x, client) !== null)) return x.refuse(14) // its process is in no group
   const group = groupOf(x, client)
   if (group !== null) {
     // its process is in no group
-    if (!x.asked(8, valueAt(state.attendees, group, '147:45').presence !== 'Going')) return x.refuse(8)
+    if (!x.asked(15, valueAt(state.attendees, group, '157:45').presence !== 'Going')) return x.refuse(15)
     beginLeave(x, group, false)
   } else {}
 }
@@ -456,12 +501,12 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   const group = groupOf(x, client)
   matched: {
     if (group !== null) {
-      if (x.asked(9, valueAt(state.attendees, group, '166:43').presence === 'Present')) {
+      if (x.asked(16, valueAt(state.attendees, group, '176:43').presence === 'Present')) {
         const sizes = get(state.owing, group) ?? List.of<number>()
         const result = capacity(x, sizes, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
-        if (!x.asked(10, result === 'Ok')) return x.refuse(10) // the message is too large, or the send queue is full
-        state.owing = x.wrote(11, put(state.owing, group, append(sizes, int(bytes + overhead, '171:37'))))
+        if (!x.asked(17, result === 'Ok')) return x.refuse(17) // the message is too large, or the send queue is full
+        state.owing = x.wrote(18, put(state.owing, group, append(sizes, int(bytes + overhead, '181:37'))))
         x.emit(ToGroup$({ kind: 'ToGroup', body: body2, group }))
         break matched
       }
@@ -475,15 +520,15 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
 
 function onPublished(x: ViewsWork, { position, event, group, departures, down }: Published): void {
   const { state } = x
-  if (!x.asked(12, get(state.attendees, group) !== null)) return x.refuse(12) // no process is in the group here
+  if (!x.asked(19, get(state.attendees, group) !== null)) return x.refuse(19) // no process is in the group here
   const one = get(state.attendees, group)
   if (one !== null) {
-    if (x.asked(13, event.kind === 'Evicts')) {
-      state.evictedFrom = x.wrote(14, union(state.evictedFrom, setOf<string>([group])))
-      if (x.asked(15, one.presence === 'Present')) {
+    if (x.asked(20, event.kind === 'Evicts')) {
+      state.evictedFrom = x.wrote(21, union(state.evictedFrom, setOf<string>([group])))
+      if (x.asked(22, one.presence === 'Present')) {
         state.attendees = x.wrote(
-          16,
-          put(state.attendees, group, alter(valueAt(state.attendees, group, '189:36'), { presence: 'Outcast' })),
+          23,
+          put(state.attendees, group, alter(valueAt(state.attendees, group, '199:36'), { presence: 'Outcast' })),
         )
       }
     }
@@ -493,36 +538,36 @@ function onPublished(x: ViewsWork, { position, event, group, departures, down }:
 
 function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Received): void {
   const { self, state } = x
-  if (x.asked(17, from2 === self && has(state.owing, group))) {
-    if (x.asked(18, size(valueAt(state.owing, group, '195:15')) > 1)) {
-      state.owing = x.wrote(19, put(state.owing, group, drop(valueAt(state.owing, group, '196:30'), 1)))
+  if (x.asked(24, from2 === self && has(state.owing, group))) {
+    if (x.asked(25, size(valueAt(state.owing, group, '205:15')) > 1)) {
+      state.owing = x.wrote(26, put(state.owing, group, drop(valueAt(state.owing, group, '206:30'), 1)))
     } else {
-      state.owing = x.wrote(20, dropKeys(state.owing, setOf<string>([group])))
+      state.owing = x.wrote(27, dropKeys(state.owing, setOf<string>([group])))
     }
   }
-  if (!x.asked(21, get(state.attendees, group) !== null)) return x.refuse(21) // no process is in the group here
+  if (!x.asked(28, get(state.attendees, group) !== null)) return x.refuse(28) // no process is in the group here
   const one = get(state.attendees, group)
   if (one !== null) {
     x.emit(ViewDeliver$({ kind: 'ViewDeliver', client: one.client, view, body: body2, node: from2 }))
   } else {}
 }
 
-function onDropped(x: ViewsWork, { bodies, group }: Dropped): void {
+function onDropped(x: ViewsWork, { bodies, group, doubtful }: Dropped): void {
   const { state } = x
-  state.owing = x.wrote(22, dropKeys(state.owing, setOf<string>([group])))
-  if (!x.asked(23, get(state.attendees, group) !== null)) return x.refuse(23) // no process is in the group here
+  state.owing = x.wrote(29, dropKeys(state.owing, setOf<string>([group])))
+  if (!x.asked(30, get(state.attendees, group) !== null)) return x.refuse(30) // no process is in the group here
   const one = get(state.attendees, group)
   if (one !== null) {
-    x.emit(ViewDropped$({ kind: 'ViewDropped', client: one.client, count: size(bodies) }))
+    x.emit(ViewDropped$({ kind: 'ViewDropped', client: one.client, count: size(bodies), doubtful }))
   } else {}
 }
 
 function onGone(x: ViewsWork, { group }: Gone): void {
   const { state } = x
-  if (!x.asked(24, get(state.attendees, group) !== null)) return x.refuse(24) // no leave is pending
+  if (!x.asked(31, get(state.attendees, group) !== null)) return x.refuse(31) // no leave is pending
   const one = get(state.attendees, group)
   if (one !== null) {
-    if (!x.asked(25, one.presence === 'Going')) return x.refuse(25) // no leave is pending
+    if (!x.asked(32, one.presence === 'Going')) return x.refuse(32) // no leave is pending
     dismiss(x, group)
   } else {}
 }
@@ -530,16 +575,16 @@ function onGone(x: ViewsWork, { group }: Gone): void {
 function onFilterSend(x: ViewsWork, { message, group }: FilterSend): void {
   const { config, state } = x
   // this node has no first group
-  if (!x.asked(26, (group === '' ? config.group : group) !== null)) return x.refuse(26)
+  if (!x.asked(33, (group === '' ? config.group : group) !== null)) return x.refuse(33)
   const name2 = group === '' ? config.group : group
   if (name2 !== null) {
     const payload = isConfigured(x, name2)
       ? FilterMcast$({ kind: 'FilterMcast', group: name2, message })
       : OpenedMcast$({ kind: 'OpenedMcast', group: name2, participants: config.listed, message })
-    if (x.asked(27, state.synchronised)) {
+    if (x.asked(34, state.synchronised)) {
       x.emit(Multicast$({ kind: 'Multicast', payload }))
     } else {
-      state.held = x.wrote(28, append(state.held, payload))
+      state.held = x.wrote(35, append(state.held, payload))
     }
   } else {}
 }
@@ -552,15 +597,15 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'FilterMcast') {
       const { group: name2, message } = payload
-      if (x.asked(29, isConfigured(x, name2))) {
-        x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: keyOf(x, name2) }))
+      if (x.asked(36, isConfigured(x, name2))) {
+        arrive(x, keyOf(x, name2), peer, message)
         break matched
       }
     }
     if (payload.kind === 'OpenedMcast') {
       const { group: name3, participants: listed, message: message2 } = payload
-      if (x.asked(30, config.opens && same(listed, config.listed) && name3 !== '' && !isConfigured(x, name3))) {
-        x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group: name3 }))
+      if (x.asked(37, config.opens && same(listed, config.listed) && name3 !== '' && !isConfigured(x, name3))) {
+        arrive(x, name3, peer, message2)
         break matched
       }
     }
@@ -571,35 +616,45 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
+function onMessagesStable(x: ViewsWork, { ring: its }: MessagesStable): void {
+  const { state } = x
+  if (!x.asked(38, same(state.ring, its))) return x.refuse(38) // the ring is an earlier one
+  passArrivals(x, state.awaitedArrivals, true)
+  awaitArrivals(x)
+}
+
 /** This machine forwards configuration changes, so that the filter receives them in order with the messages. */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
-  if (!x.asked(31, serves(x))) return x.refuse(31) // this node has no group with views
+  const { state } = x
+  if (!x.asked(39, serves(x))) return x.refuse(39) // this node has no group with views
+  passArrivals(x, size(state.arrivals), false)
   x.emit(FilterTransitional$({ kind: 'CameAlong', ring, members }))
 }
 
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { state } = x
-  if (!x.asked(32, serves(x))) return x.refuse(32) // this node has no group with views
-  state.ring = x.wrote(33, installed)
-  state.synchronised = x.wrote(34, false)
+  if (!x.asked(40, serves(x))) return x.refuse(40) // this node has no group with views
+  passArrivals(x, size(state.arrivals), false)
+  state.ring = x.wrote(41, installed)
+  state.synchronised = x.wrote(42, false)
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   // views are disabled, or the ring is an earlier one
-  if (!x.asked(35, serves(x) && same(state.ring, done2))) return x.refuse(35)
-  state.synchronised = x.wrote(36, true)
+  if (!x.asked(43, serves(x) && same(state.ring, done2))) return x.refuse(43)
+  state.synchronised = x.wrote(44, true)
   for (const payload of state.held.items) {
     x.emit(Multicast$({ kind: 'Multicast', payload }))
   }
-  state.held = x.wrote(37, List.of<Payload>())
+  state.held = x.wrote(45, List.of<Payload>())
 }
 
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(38, serves(x))) return x.refuse(38) // this node has no group with views
-  if (!x.asked(39, state.ring !== null)) return x.refuse(39) // there is no ring yet
+  if (!x.asked(46, serves(x))) return x.refuse(46) // this node has no group with views
+  if (!x.asked(47, state.ring !== null)) return x.refuse(47) // there is no ring yet
   const now = state.ring
   if (now !== null) {
     x.emit(Quorum$({ kind: 'Quorum', ring: now, quorate }))
@@ -609,12 +664,12 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
 /** An evicted process leaves without a message, because the other nodes have already excluded it. */
 function beginLeave(x: ViewsWork, group: string, asked: boolean): void {
   const { state } = x
-  if (x.asked(0, valueAt(state.attendees, group, '153:8').presence === 'Outcast')) {
+  if (x.asked(0, valueAt(state.attendees, group, '163:8').presence === 'Outcast')) {
     dismiss(x, group)
   } else {
     state.attendees = x.wrote(
       1,
-      put(state.attendees, group, alter(valueAt(state.attendees, group, '156:7'), { presence: 'Going' })),
+      put(state.attendees, group, alter(valueAt(state.attendees, group, '166:7'), { presence: 'Going' })),
     )
     x.emit(LeaveGroup$({ kind: 'LeaveGroup', group, asked }))
   }
@@ -622,8 +677,38 @@ function beginLeave(x: ViewsWork, group: string, asked: boolean): void {
 
 function dismiss(x: ViewsWork, group: string): void {
   const { state } = x
-  x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '161:27').client }))
+  x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '171:27').client }))
   state.attendees = x.wrote(2, dropKeys(state.attendees, setOf<string>([group])))
+}
+
+function arrive(x: ViewsWork, group: string, peer: NodeId, message: GroupMessage): void {
+  const { state } = x
+  if (x.asked(3, size(state.arrivals) === 0 && message.kind !== 'App')) {
+    x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group, stable: true }))
+  } else {
+    state.arrivals = x.wrote(4, append(state.arrivals, Arrival$({ group, from: peer, message })))
+    awaitArrivals(x)
+  }
+}
+
+function awaitArrivals(x: ViewsWork): void {
+  const { state } = x
+  if (!x.asked(5, state.ring !== null)) return // no further request is due
+  const now = state.ring
+  if (now !== null) {
+    if (!x.asked(6, size(state.arrivals) !== 0 && state.awaitedArrivals === 0)) return // no further request is due
+    state.awaitedArrivals = x.wrote(7, size(state.arrivals))
+    x.emit(AwaitStability$({ kind: 'AwaitStability', ring: now }))
+  } else {}
+}
+
+function passArrivals(x: ViewsWork, count: number, stable: boolean): void {
+  const { state } = x
+  for (const one of take(state.arrivals, count).items) {
+    x.emit(FilterDeliver$({ kind: 'Heard', message: one.message, from: one.from, group: one.group, stable }))
+  }
+  state.arrivals = x.wrote(8, drop(state.arrivals, count))
+  state.awaitedArrivals = x.wrote(9, 0)
 }
 
 function keyOf({ config }: ViewsGiven, group: string): string {
@@ -667,7 +752,7 @@ function admission(x: ViewsReading, client: number, name2: string, known: ViewId
   matched: {
     if (other !== null) {
       if (other !== group) {
-        return valueAt(state.attendees, other, '118:17').presence === 'Going' ? 'TryAgain' : 'Exist'
+        return valueAt(state.attendees, other, '128:17').presence === 'Going' ? 'TryAgain' : 'Exist'
         break matched
       }
     }
@@ -710,7 +795,7 @@ function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): View
 function capacity({ config }: ViewsGiven, sizes: List<number>, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
-    : size(sizes) !== 0 && int(int(sum(sizes, '180:29') + bytes, '180:29') + overhead, '180:29') > config.underWay
+    : size(sizes) !== 0 && int(int(sum(sizes, '190:29') + bytes, '190:29') + overhead, '190:29') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -734,46 +819,54 @@ const settings: Settings<ViewsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 153, column: 8, text: 'attendees[group].presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 156, column: 7, text: 'attendees[group].presence := Going', field: 'attendees' },
-  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'attendees := attendees - { group }', field: 'attendees' },
-  /* 3 */ { kind: 'when', file, line: 100, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 4 */ { kind: 'assign', file, line: 102, column: 5, text: 'attendees[group] := Process(client: client, presence: Present)', field: 'attendees' },
-  /* 5 */ { kind: 'assign', file, line: 105, column: 9, text: 'evictedFrom := evictedFrom - { group }', field: 'evictedFrom' },
-  /* 6 */ { kind: 'where', file, line: 139, column: 43, text: 'attendees[group].presence != Going' },
-  /* 7 */ { kind: 'when', file, line: 147, column: 10, text: 'groupOf(client) is Some(group) and attendees[group].presence != Going', reason: 'its process is in no group' },
-  /* 8 */ { kind: 'when', file, line: 147, column: 45, text: 'attendees[group].presence != Going', reason: 'its process is in no group' },
-  /* 9 */ { kind: 'where', file, line: 166, column: 43, text: 'attendees[group].presence == Present' },
-  /* 10 */ { kind: 'when', file, line: 170, column: 12, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
-  /* 11 */ { kind: 'assign', file, line: 171, column: 7, text: 'owing[group] := append(sizes, bytes + overhead)', field: 'owing' },
-  /* 12 */ { kind: 'when', file, line: 186, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
-  /* 13 */ { kind: 'if', file, line: 187, column: 8, text: 'event is Evicts(_, _)' },
-  /* 14 */ { kind: 'assign', file, line: 188, column: 7, text: 'evictedFrom := evictedFrom + { group }', field: 'evictedFrom' },
-  /* 15 */ { kind: 'if', file, line: 189, column: 10, text: 'one.presence == Present' },
-  /* 16 */ { kind: 'assign', file, line: 189, column: 36, text: 'attendees[group].presence := Outcast', field: 'attendees' },
-  /* 17 */ { kind: 'if', file, line: 194, column: 8, text: 'from == self and group in owing' },
-  /* 18 */ { kind: 'if', file, line: 195, column: 10, text: 'size(owing[group]) > 1' },
-  /* 19 */ { kind: 'assign', file, line: 196, column: 9, text: 'owing[group] := drop(owing[group], 1)', field: 'owing' },
-  /* 20 */ { kind: 'assign', file, line: 198, column: 9, text: 'owing := owing - { group }', field: 'owing' },
-  /* 21 */ { kind: 'when', file, line: 201, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
-  /* 22 */ { kind: 'assign', file, line: 205, column: 5, text: 'owing := owing - { group }', field: 'owing' },
-  /* 23 */ { kind: 'when', file, line: 206, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
-  /* 24 */ { kind: 'when', file, line: 210, column: 10, text: 'get(attendees, group) is Some(one) and one.presence == Going', reason: 'no leave is pending' },
-  /* 25 */ { kind: 'when', file, line: 210, column: 49, text: 'one.presence == Going', reason: 'no leave is pending' },
-  /* 26 */ { kind: 'when', file, line: 217, column: 10, text: '(if group == "" then config.group else Some(group)) is Some(name)', reason: 'this node has no first group' },
-  /* 27 */ { kind: 'if', file, line: 219, column: 8, text: 'synchronised' },
-  /* 28 */ { kind: 'assign', file, line: 219, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 29 */ { kind: 'where', file, line: 224, column: 40, text: 'isConfigured(name)' },
-  /* 30 */ { kind: 'where', file, line: 225, column: 48, text: 'config.opens and listed == config.listed and name != "" and not isConfigured(name)' },
-  /* 31 */ { kind: 'when', file, line: 234, column: 10, text: 'serves()', reason: 'this node has no group with views' },
-  /* 32 */ { kind: 'when', file, line: 238, column: 10, text: 'serves()', reason: 'this node has no group with views' },
-  /* 33 */ { kind: 'assign', file, line: 239, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 34 */ { kind: 'assign', file, line: 240, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 35 */ { kind: 'when', file, line: 244, column: 10, text: 'serves() and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
-  /* 36 */ { kind: 'assign', file, line: 245, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 37 */ { kind: 'assign', file, line: 247, column: 5, text: 'held := []', field: 'held' },
-  /* 38 */ { kind: 'when', file, line: 251, column: 10, text: 'serves()', reason: 'this node has no group with views' },
-  /* 39 */ { kind: 'when', file, line: 252, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
+  /* 0 */ { kind: 'if', file, line: 163, column: 8, text: 'attendees[group].presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 166, column: 7, text: 'attendees[group].presence := Going', field: 'attendees' },
+  /* 2 */ { kind: 'assign', file, line: 172, column: 5, text: 'attendees := attendees - { group }', field: 'attendees' },
+  /* 3 */ { kind: 'if', file, line: 243, column: 8, text: 'arrivals == [] and not message is App(_, _)' },
+  /* 4 */ { kind: 'assign', file, line: 246, column: 7, text: 'arrivals := append(arrivals, Arrival(group, from: peer, message))', field: 'arrivals' },
+  /* 5 */ { kind: 'when', file, line: 251, column: 10, text: 'ring is Some(now) and arrivals != [] and awaitedArrivals == 0', reason: 'no further request is due' },
+  /* 6 */ { kind: 'when', file, line: 251, column: 32, text: 'arrivals != [] and awaitedArrivals == 0', reason: 'no further request is due' },
+  /* 7 */ { kind: 'assign', file, line: 252, column: 5, text: 'awaitedArrivals := size(arrivals)', field: 'awaitedArrivals' },
+  /* 8 */ { kind: 'assign', file, line: 264, column: 5, text: 'arrivals := drop(arrivals, count)', field: 'arrivals' },
+  /* 9 */ { kind: 'assign', file, line: 265, column: 5, text: 'awaitedArrivals := 0', field: 'awaitedArrivals' },
+  /* 10 */ { kind: 'when', file, line: 110, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 11 */ { kind: 'assign', file, line: 112, column: 5, text: 'attendees[group] := Process(client: client, presence: Present)', field: 'attendees' },
+  /* 12 */ { kind: 'assign', file, line: 115, column: 9, text: 'evictedFrom := evictedFrom - { group }', field: 'evictedFrom' },
+  /* 13 */ { kind: 'where', file, line: 149, column: 43, text: 'attendees[group].presence != Going' },
+  /* 14 */ { kind: 'when', file, line: 157, column: 10, text: 'groupOf(client) is Some(group) and attendees[group].presence != Going', reason: 'its process is in no group' },
+  /* 15 */ { kind: 'when', file, line: 157, column: 45, text: 'attendees[group].presence != Going', reason: 'its process is in no group' },
+  /* 16 */ { kind: 'where', file, line: 176, column: 43, text: 'attendees[group].presence == Present' },
+  /* 17 */ { kind: 'when', file, line: 180, column: 12, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 18 */ { kind: 'assign', file, line: 181, column: 7, text: 'owing[group] := append(sizes, bytes + overhead)', field: 'owing' },
+  /* 19 */ { kind: 'when', file, line: 196, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 20 */ { kind: 'if', file, line: 197, column: 8, text: 'event is Evicts(_, _)' },
+  /* 21 */ { kind: 'assign', file, line: 198, column: 7, text: 'evictedFrom := evictedFrom + { group }', field: 'evictedFrom' },
+  /* 22 */ { kind: 'if', file, line: 199, column: 10, text: 'one.presence == Present' },
+  /* 23 */ { kind: 'assign', file, line: 199, column: 36, text: 'attendees[group].presence := Outcast', field: 'attendees' },
+  /* 24 */ { kind: 'if', file, line: 204, column: 8, text: 'from == self and group in owing' },
+  /* 25 */ { kind: 'if', file, line: 205, column: 10, text: 'size(owing[group]) > 1' },
+  /* 26 */ { kind: 'assign', file, line: 206, column: 9, text: 'owing[group] := drop(owing[group], 1)', field: 'owing' },
+  /* 27 */ { kind: 'assign', file, line: 208, column: 9, text: 'owing := owing - { group }', field: 'owing' },
+  /* 28 */ { kind: 'when', file, line: 211, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 29 */ { kind: 'assign', file, line: 215, column: 5, text: 'owing := owing - { group }', field: 'owing' },
+  /* 30 */ { kind: 'when', file, line: 216, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 31 */ { kind: 'when', file, line: 220, column: 10, text: 'get(attendees, group) is Some(one) and one.presence == Going', reason: 'no leave is pending' },
+  /* 32 */ { kind: 'when', file, line: 220, column: 49, text: 'one.presence == Going', reason: 'no leave is pending' },
+  /* 33 */ { kind: 'when', file, line: 227, column: 10, text: '(if group == "" then config.group else Some(group)) is Some(name)', reason: 'this node has no first group' },
+  /* 34 */ { kind: 'if', file, line: 229, column: 8, text: 'synchronised' },
+  /* 35 */ { kind: 'assign', file, line: 229, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 36 */ { kind: 'where', file, line: 234, column: 40, text: 'isConfigured(name)' },
+  /* 37 */ { kind: 'where', file, line: 235, column: 48, text: 'config.opens and listed == config.listed and name != "" and not isConfigured(name)' },
+  /* 38 */ { kind: 'when', file, line: 256, column: 10, text: 'ring == Some(its)', reason: 'the ring is an earlier one' },
+  /* 39 */ { kind: 'when', file, line: 270, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 40 */ { kind: 'when', file, line: 275, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 41 */ { kind: 'assign', file, line: 277, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 42 */ { kind: 'assign', file, line: 278, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 43 */ { kind: 'when', file, line: 282, column: 10, text: 'serves() and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
+  /* 44 */ { kind: 'assign', file, line: 283, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 45 */ { kind: 'assign', file, line: 285, column: 5, text: 'held := []', field: 'held' },
+  /* 46 */ { kind: 'when', file, line: 289, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 47 */ { kind: 'when', file, line: 290, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {
@@ -788,6 +881,8 @@ const rules: Rules<ViewsConfig, ViewsState> = {
     { name: 'ring', shape: { kind: 'option', of: RingShape }, durable: false },
     { name: 'synchronised', shape: { kind: 'bool' }, durable: false },
     { name: 'held', shape: { kind: 'list', of: PayloadShape }, durable: false },
+    { name: 'arrivals', shape: { kind: 'list', of: ArrivalShape }, durable: false },
+    { name: 'awaitedArrivals', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
   react,
@@ -805,12 +900,15 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | Gone
     | FilterSend
     | Deliver
+    | MessagesStable
     | Transitional
     | Regular
     | SyncDone
     | QuorumChanged,
   emits: LeaveGroup
     | ViewLeft
+    | FilterDeliver
+    | AwaitStability
     | ViewAnswer
     | Restarted
     | RejoinWithState
@@ -819,7 +917,6 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | ViewDeliver
     | ViewDropped
     | Multicast
-    | FilterDeliver
     | FilterTransitional
     | RingInstalled
     | Quorum,
@@ -845,6 +942,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     GoneShape,
     FilterSendShape,
     DeliverShape,
+    MessagesStableShape,
     TransitionalShape,
     RegularShape,
     SyncDoneShape,
@@ -854,6 +952,8 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   emits: [
     LeaveGroupShape,
     ViewLeftShape,
+    FilterDeliverShape,
+    AwaitStabilityShape,
     ViewAnswerShape,
     RestartedShape,
     RejoinWithStateShape,
@@ -862,7 +962,6 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     ViewDeliverShape,
     ViewDroppedShape,
     MulticastShape,
-    FilterDeliverShape,
     FilterTransitionalShape,
     RingInstalledShape,
     QuorumShape,

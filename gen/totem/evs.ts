@@ -71,6 +71,8 @@ import {
 } from '../totem/evs/messages.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
+  type AwaitStability,
+  AwaitStabilityShape,
   type Body,
   BodyShape,
   type Delivered,
@@ -79,6 +81,8 @@ import {
   InstalledShape,
   type Leave,
   LeaveShape,
+  type MessagesStable,
+  MessagesStableShape,
   type RenewRing,
   RenewRingShape,
   type Ring,
@@ -163,6 +167,7 @@ const RetransmitRequest$ = maker<RetransmitRequest>('ring', 'seq')
 const SequencedMessage$ = maker<SequencedMessage>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
 const Sequenced$ = maker<Sequenced>('kind', 'of')
 const Delivered$ = maker<Delivered>('kind', 'of')
+const MessagesStable$ = maker<MessagesStable>('kind', 'ring')
 const HoldCancel$ = maker<HoldCancel>('kind', 'ring')
 const GatherEntered$ = maker<GatherEntered>('kind', 'cause')
 const CommitToken$ = maker<CommitToken>('kind', 'ring', 'hop', 'moreOld', 'members', 'entries', 'index')
@@ -292,6 +297,8 @@ export interface EvsState {
   /** visitsWithoutOld */ readonly quiet: number
   readonly installSeq: number
   readonly rotations: number
+  /** The last message that the pending `AwaitStability` covers. */
+  readonly stableAt: number | null
   /** The part of `stored` that is known to be on disk. */
   readonly reserved: number
   readonly armed: SortedSet<Named>
@@ -359,6 +366,7 @@ function fresh({ self }: EvsGiven): EvsState {
     quiet: 0,
     installSeq: 0,
     rotations: 0,
+    stableAt: null,
     reserved: 0,
     armed: emptySet(),
   }
@@ -410,6 +418,7 @@ function copy(state: EvsState): Open<EvsState> {
     quiet: state.quiet,
     installSeq: state.installSeq,
     rotations: state.rotations,
+    stableAt: state.stableAt,
     reserved: state.reserved,
     armed: state.armed,
   }
@@ -471,6 +480,10 @@ function settle(state: Open<EvsState>, first: EvsState): boolean {
     state.rotations = first.rotations
     settled = true
   }
+  if (phase !== 'Operational' && !same(state.stableAt, first.stableAt)) {
+    state.stableAt = first.stableAt
+    settled = true
+  }
   return settled
 }
 
@@ -501,6 +514,7 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
       .with('Recovery', () => (x, { body }) => onMcastInRecovery(x, body as Mcast))
       .with('Commit', () => ignoring('neither ring takes messages now'))
       .exhaustive())
+    .with('AwaitStability', () => (x, { body }) => onAwaitStability(x, body as AwaitStability))
     .with('Send', () => (x, { body }) => onSend(x, body as Send))
     .with('SendTogether', () => (x, { body }) => onSendTogether(x, body as SendTogether))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
@@ -550,8 +564,8 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(132, Ring$({ rep: self, seq: int(state.stored + 1, '185:34') }))
-  state.heardSeq = x.wrote(133, int(state.stored + 1, '186:23'))
+  state.ring = x.wrote(135, Ring$({ rep: self, seq: int(state.stored + 1, '185:34') }))
+  state.heardSeq = x.wrote(136, int(state.stored + 1, '186:23'))
   reserveAtStart(x)
   enterGather(x, 'InterfaceUp')
 }
@@ -559,20 +573,21 @@ function onStart(x: EvsWork): void {
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
-  if (!x.asked(134, same(token.ring, state.ring))) return x.refuse(134) // a token of another ring
-  if (!x.asked(135, token.hop > state.myHop)) return x.refuse(135) // a token seen before
+  if (!x.asked(137, same(token.ring, state.ring))) return x.refuse(137) // a token of another ring
+  if (!x.asked(138, token.hop > state.myHop)) return x.refuse(138) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(136, int(token.seq - state.aru, '198:10') < 16384)) return x.refuse(136)
+  if (!x.asked(139, int(token.seq - state.aru, '198:10') < 16384)) return x.refuse(139)
   const exhausted = state.phase === 'Operational' && Math.max(token.seq, token.hop) >= config.renewAt
-  if (x.asked(137, exhausted)) {
+  if (x.asked(140, exhausted)) {
     renew(x)
   }
-  if (!x.asked(138, !exhausted)) return x.refuse(138) // the ring is being renewed
+  if (!x.asked(141, !exhausted)) return x.refuse(141) // the ring is being renewed
   const before2 = state.lastAru
-  state.lastAru = x.wrote(139, token.aru)
-  if (x.asked(140, state.phase === 'Operational')) {
-    state.safeUpTo = x.wrote(141, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
+  state.lastAru = x.wrote(142, token.aru)
+  if (x.asked(143, state.phase === 'Operational')) {
+    state.safeUpTo = x.wrote(144, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
     release(x, Math.min(token.aru, before2))
+    reportStability(x)
   }
   const queued: number = state.phase === 'Recovery'
     ? size(state.owed)
@@ -586,58 +601,58 @@ function onToken(x: EvsWork, token: Token): void {
   for (const seq of resent.items) {
     retransmit(x, seq)
   }
-  allowed = int(allowed - size(resent), '217:16')
+  allowed = int(allowed - size(resent), '218:16')
   const others = new List<RetransmitRequest>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
   const asked = requestMissing(x, others, t.seq)
   t = alter(t, { missing: asked })
-  if (x.asked(142, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
-    state.held = x.wrote(143, false)
+  if (x.asked(145, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
+    state.held = x.wrote(146, false)
   }
   if (x.asked(
-    144,
-    int(int(int(state.released + 16384, '223:8') - allowed, '223:8') - config.window, '223:8') < t.seq,
+    147,
+    int(int(int(state.released + 16384, '224:8') - allowed, '224:8') - config.window, '224:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '225:17')
+  const total = int(size(resent) + sent, '226:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '227:12'),
-    fcc: Math.max(int(int(t.fcc + total, '228:16') - state.sentLast, '228:16'), 0),
-    backlog: Math.max(int(int(t.backlog + queued, '229:20') - state.waitedLast, '229:20'), 0),
+    seq: int(t.seq + sent, '228:12'),
+    fcc: Math.max(int(int(t.fcc + total, '229:16') - state.sentLast, '229:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '230:20') - state.waitedLast, '230:20'), 0),
   })
-  state.sentLast = x.wrote(145, total)
-  state.waitedLast = x.wrote(146, queued)
-  if (x.asked(147, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
+  state.sentLast = x.wrote(148, total)
+  state.waitedLast = x.wrote(149, queued)
+  if (x.asked(150, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(148, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '236:62') : 0)
-  if (x.asked(149, state.stuck > config.failToReceive && t.aruBy === self)) {
-    state.gaveUp = x.wrote(150, true)
-    state.failed = x.wrote(151, union(state.failed, setOf<NodeId>([self])))
-    if (x.asked(152, state.phase === 'Recovery')) {
+  state.stuck = x.wrote(151, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '237:62') : 0)
+  if (x.asked(152, state.stuck > config.failToReceive && t.aruBy === self)) {
+    state.gaveUp = x.wrote(153, true)
+    state.failed = x.wrote(154, union(state.failed, setOf<NodeId>([self])))
+    if (x.asked(155, state.phase === 'Recovery')) {
       restoreOldRing(x)
     }
     enterGather(x, 'FailedToReceive')
   } else {
-    state.myHop = x.wrote(153, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '245:26') })
-    if (x.asked(154, state.phase === 'Recovery')) {
+    state.myHop = x.wrote(156, token.hop)
+    t = alter(t, { hop: int(t.hop + 1, '246:26') })
+    if (x.asked(157, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
-    state.saved = x.wrote(155, Ringing$({ kind: 'Ringing', token: t }))
+    state.saved = x.wrote(158, Ringing$({ kind: 'Ringing', token: t }))
     const holds = isRep(x) && state.held
-    if (x.asked(156, !holds)) {
+    if (x.asked(159, !holds)) {
       sendSaved(x)
     }
-    if (x.asked(157, state.phase === 'Operational')) {
+    if (x.asked(160, state.phase === 'Operational')) {
       deliver(x)
     }
     x.arm(tokenLost, config.token)
     x.arm(resend, config.tokenRetransmit)
-    if (x.asked(158, holds)) {
+    if (x.asked(161, holds)) {
       x.arm(holdToken, config.hold)
     }
   }
@@ -645,7 +660,7 @@ function onToken(x: EvsWork, token: Token): void {
 
 function onRenewRing(x: EvsWork): void {
   const { state } = x
-  if (!x.asked(159, state.phase === 'Operational')) return x.refuse(159) // a new ring is forming already
+  if (!x.asked(162, state.phase === 'Operational')) return x.refuse(162) // a new ring is forming already
   enterGather(x, 'JoinInOperational')
 }
 
@@ -661,9 +676,9 @@ function onResend(x: EvsWork): void {
 
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(160, same(theirs, state.ring))) return x.refuse(160) // it belongs to another ring
-  state.unchanged = x.wrote(161, 0)
-  if (x.asked(162, isRep(x))) {
+  if (!x.asked(163, same(theirs, state.ring))) return x.refuse(163) // it belongs to another ring
+  state.unchanged = x.wrote(164, 0)
+  if (x.asked(165, isRep(x))) {
     x.cancel(holdToken)
     sendSaved(x)
   }
@@ -671,15 +686,15 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
 
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(163, same(theirs, state.ring))) return x.refuse(163) // it belongs to another ring
-  state.unchanged = x.wrote(164, 0)
+  if (!x.asked(166, same(theirs, state.ring))) return x.refuse(166) // it belongs to another ring
+  state.unchanged = x.wrote(167, 0)
 }
 
 /** spec/totem/evs/delivery.mu */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(165, !same(of2.ring, state.ring))) {
-    state.proc = x.wrote(166, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(168, !same(of2.ring, state.ring))) {
+    state.proc = x.wrote(169, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInOperational')
   } else {
     storeMessage(x, of2)
@@ -690,13 +705,13 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(167, !same(of2.ring, state.ring))) {
-    if (!x.asked(168, !has(state.proc, of2.from))) return x.refuse(168) // the sender is already a candidate
-    state.proc = x.wrote(169, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(170, !same(of2.ring, state.ring))) {
+    if (!x.asked(171, !has(state.proc, of2.from))) return x.refuse(171) // the sender is already a candidate
+    state.proc = x.wrote(172, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
     // its ring was abandoned, and the store belongs to the old ring
-    if (!x.asked(170, !state.oldSaved)) return x.refuse(170)
+    if (!x.asked(173, !state.oldSaved)) return x.refuse(173)
     storeMessage(x, of2)
   }
 }
@@ -707,28 +722,37 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { config, state } = x
-  if (!x.asked(171, same(of2.ring, state.ring))) return x.refuse(171) // it belongs to another ring
-  if (x.asked(172, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
+  if (!x.asked(174, same(of2.ring, state.ring))) return x.refuse(174) // it belongs to another ring
+  if (x.asked(175, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
     restoreOldRing(x)
     enterGather(x, 'JoinInRecovery')
   }
   // only messages of old rings are sent during recovery
-  if (!x.asked(173, of2.body.kind === 'Old')) return x.refuse(173)
-  if (x.asked(174, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
+  if (!x.asked(176, of2.body.kind === 'Old')) return x.refuse(176)
+  if (x.asked(177, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
-    state.fresh = x.wrote(175, put(state.fresh, key, of2))
-    state.high = x.wrote(176, Math.max(state.high, of2.seq))
+    state.fresh = x.wrote(178, put(state.fresh, key, of2))
+    state.high = x.wrote(179, Math.max(state.high, of2.seq))
   }
   updateAru(x)
 }
 
 /** spec/totem/evs/delivery.mu */
+function onAwaitStability(x: EvsWork, { ring: asked }: AwaitStability): void {
+  const { state } = x
+  // that ring has ended
+  if (!x.asked(180, state.phase === 'Operational' && same(asked, state.ring))) return x.refuse(180)
+  state.stableAt = x.wrote(181, state.delivered)
+  reportStability(x)
+}
+
+/** spec/totem/evs/delivery.mu */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
-  if (x.asked(177, first2)) {
-    state.urgent = x.wrote(178, append(state.urgent, body2))
+  if (x.asked(182, first2)) {
+    state.urgent = x.wrote(183, append(state.urgent, body2))
   } else {
-    state.queue = x.wrote(179, append(state.queue, body2))
+    state.queue = x.wrote(184, append(state.queue, body2))
   }
   cancelHold(x)
 }
@@ -738,10 +762,10 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
   const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
-  if (x.asked(180, first2)) {
-    state.urgent = x.wrote(181, next)
+  if (x.asked(185, first2)) {
+    state.urgent = x.wrote(186, next)
   } else {
-    state.queue = x.wrote(182, next)
+    state.queue = x.wrote(187, next)
   }
   cancelHold(x)
 }
@@ -752,11 +776,11 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(183, same(done2, state.ring))) return x.refuse(183) // the synchronisation belongs to an earlier ring
-  state.waiting = x.wrote(184, false)
-  state.queue = x.wrote(185, concat(state.queue, state.urgent))
-  state.urgent = x.wrote(186, List.of<Body>())
-  if (x.asked(187, size(state.queue) !== 0)) {
+  if (!x.asked(188, same(done2, state.ring))) return x.refuse(188) // the synchronisation belongs to an earlier ring
+  state.waiting = x.wrote(189, false)
+  state.queue = x.wrote(190, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(191, List.of<Body>())
+  if (x.asked(192, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -786,24 +810,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(188, isRep(x))) return x.refuse(188) // only the representative announces the ring
+  if (!x.asked(193, isRep(x))) return x.refuse(193) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(189, !same(theirs, state.ring))) return x.refuse(189) // it announces this node's own ring
-  state.proc = x.wrote(190, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(194, !same(theirs, state.ring))) return x.refuse(194) // it announces this node's own ring
+  state.proc = x.wrote(195, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(191, !same(theirs, state.ring))) return x.refuse(191) // it announces this node's own ring
-  if (!x.asked(192, !has(state.proc, peer))) return x.refuse(192) // the sender is already a candidate
-  state.proc = x.wrote(193, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(196, !same(theirs, state.ring))) return x.refuse(196) // it announces this node's own ring
+  if (!x.asked(197, !has(state.proc, peer))) return x.refuse(197) // the sender is already a candidate
+  state.proc = x.wrote(198, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -826,12 +850,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(194, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(195, !has(accused, self))) return x.refuse(195) // the join lists this node as failed
+  state.heardSeq = x.wrote(199, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(200, !has(accused, self))) return x.refuse(200) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(196, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(196)
+  if (!x.asked(201, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(201)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(197, state.phase === 'Operational')) {
+  if (x.asked(202, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -839,16 +863,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(198, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(203, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(199, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(204, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(200, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(200)
+  if (!x.asked(205, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(205)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -856,13 +880,13 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { config, state } = x
-  state.heardSeq = x.wrote(201, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(206, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(202, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(202)
+  if (!x.asked(207, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(207)
   restoreOldRing(x)
-  if (x.asked(203, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
-    state.proc = x.wrote(204, toSet(state.joining))
-    state.failed = x.wrote(205, emptySet<NodeId>())
+  if (x.asked(208, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
+    state.proc = x.wrote(209, toSet(state.joining))
+    state.failed = x.wrote(210, emptySet<NodeId>())
   }
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
@@ -872,10 +896,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(206, same(toSet(c.members), candidates(x)))) return x.refuse(206)
-  if (!x.asked(207, c.ring.seq > state.ring.seq)) return x.refuse(207) // an old commit token
+  if (!x.asked(211, same(toSet(c.members), candidates(x)))) return x.refuse(211)
+  if (!x.asked(212, c.ring.seq > state.ring.seq)) return x.refuse(212) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(208, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(208)
+  if (!x.asked(213, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(213)
   enterCommit(x, c)
 }
 
@@ -887,9 +911,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(209, c.ring.seq === state.ring.seq)) return x.refuse(209) // it belongs to another ring
+  if (!x.asked(214, c.ring.seq === state.ring.seq)) return x.refuse(214) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(210, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(210)
+  if (!x.asked(215, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(215)
   enterRecovery(x, c)
 }
 
@@ -900,11 +924,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(211, isRep(x) && !state.originated)) return x.refuse(211)
-  state.originated = x.wrote(212, true)
-  state.flagged = x.wrote(213, size(state.owed) !== 0)
+  if (!x.asked(216, isRep(x) && !state.originated)) return x.refuse(216)
+  state.originated = x.wrote(217, true)
+  state.flagged = x.wrote(218, size(state.owed) !== 0)
   state.saved = x.wrote(
-    214,
+    219,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -929,8 +953,8 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 /** spec/totem/evs/reservation.mu */
 function onSaveEnded(x: EvsWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
-  if (!x.asked(215, owner === 'Evs')) return x.refuse(215) // another machine waits for it
-  state.reserved = x.wrote(216, Math.min(number2, state.stored))
+  if (!x.asked(220, owner === 'Evs')) return x.refuse(220) // another machine waits for it
+  state.reserved = x.wrote(221, Math.min(number2, state.stored))
 }
 
 /** A node that shuts down lists itself as failed, so that the others need not wait for a timeout. */
@@ -965,7 +989,7 @@ function renew(x: EvsWork): void {
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '273:24'), int(config.seqnoUnchanged + 1, '273:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '274:24'), int(config.seqnoUnchanged + 1, '274:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -991,7 +1015,7 @@ function release(x: EvsWork, upTo: number): void {
 
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '302:39') : valueAt(state.store, seq, '302:63')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '303:39') : valueAt(state.store, seq, '303:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
@@ -1001,12 +1025,12 @@ function retransmit(x: EvsWork, seq: number): void {
 function requestMissing(x: EvsWork, missing: List<RetransmitRequest>, last2: number): List<RetransmitRequest> {
   const { config, state } = x
   let asked: List<RetransmitRequest> = missing
-  for (const seq of range(int(state.aru + 1, '309:28'), last2, '309:28').items.filter(s => !hasMessage(x, s))) {
+  for (const seq of range(int(state.aru + 1, '310:28'), last2, '310:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '311:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '312:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '312:12') >= config.missCount &&
+        valueAt(state.missed, seq, '313:12') >= config.missCount &&
           !includes(asked, RetransmitRequest$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, RetransmitRequest$({ ring: state.ring, seq }))
@@ -1023,7 +1047,7 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '326:14')
+    seq = int(seq + 1, '327:14')
     const m = SequencedMessage$({
       ring: state.ring,
       seq,
@@ -1032,7 +1056,7 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
       safe: config.safe,
       body: body2,
     })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '328:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '329:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -1058,9 +1082,9 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '348:36'))); turn++) {
-    round(turn, 20000, '348:5')
-    at2 = int(at2 + 1, '348:65')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '349:36'))); turn++) {
+    round(turn, 20000, '349:5')
+    at2 = int(at2 + 1, '349:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1085,13 +1109,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '368:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '369:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '370:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '371:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1119,7 +1143,7 @@ function storeMessage(x: EvsWork, m: SequencedMessage): void {
   if (x.asked(
     38,
     m.seq > state.released &&
-      m.seq <= int(state.released + 16384, 'spec/totem/evs/delivery.mu:47:38') &&
+      m.seq <= int(state.released + 16384, 'spec/totem/evs/delivery.mu:52:38') &&
       !has(state.store, m.seq),
   )) {
     const key = m.seq
@@ -1137,17 +1161,17 @@ function deliver(x: EvsWork): void {
   const { state } = x
   for (let turn = 0; x.asked(
     41,
-    has(state.store, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:56:11')) &&
+    has(state.store, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:61:11')) &&
       (!valueAt(
         state.store,
-        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:56:49'),
-        'spec/totem/evs/delivery.mu:56:43',
+        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:61:49'),
+        'spec/totem/evs/delivery.mu:61:43',
       ).safe ||
-        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:56:72') <= state.safeUpTo),
+        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:61:72') <= state.safeUpTo),
   ); turn++) {
-    round(turn, 20000, 'spec/totem/evs/delivery.mu:56:5')
-    state.delivered = x.wrote(42, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:57:20'))
-    deliverMessage(x, valueAt(state.store, state.delivered, 'spec/totem/evs/delivery.mu:58:22'))
+    round(turn, 20000, 'spec/totem/evs/delivery.mu:61:5')
+    state.delivered = x.wrote(42, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:62:20'))
+    deliverMessage(x, valueAt(state.store, state.delivered, 'spec/totem/evs/delivery.mu:63:22'))
   }
 }
 
@@ -1157,14 +1181,26 @@ function deliverMessage(x: EvsWork, m: SequencedMessage): void {
   x.emit(Delivered$({ kind: 'Delivered', of: m }))
 }
 
+/** spec/totem/evs/delivery.mu */
+function reportStability(x: EvsWork): void {
+  const { state } = x
+  if (!x.asked(44, state.stableAt !== null)) return // no request can be answered
+  const seq = state.stableAt
+  if (seq !== null) {
+    if (!x.asked(45, seq <= state.safeUpTo)) return // no request can be answered
+    state.stableAt = x.wrote(46, null)
+    x.emit(MessagesStable$({ kind: 'MessagesStable', ring: state.ring }))
+  } else {}
+}
+
 /**
  * Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
  * (spec/totem/evs/delivery.mu)
  */
 function cancelHold(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(44, state.held)) return // the token is not held
-  state.held = x.wrote(45, false)
+  if (!x.asked(47, state.held)) return // the token is not held
+  state.held = x.wrote(48, false)
   x.send(HoldCancel$({ kind: 'HoldCancel', ring: state.ring }), config.peers)
 }
 
@@ -1174,9 +1210,9 @@ function cancelHold(x: EvsWork): void {
  */
 function restoreOldRing(x: EvsWork): void {
   const { state } = x
-  state.aru = x.wrote(46, state.oldAru)
-  state.high = x.wrote(47, state.oldHigh)
-  state.missed = x.wrote(48, emptyMap<number, number>())
+  state.aru = x.wrote(49, state.oldAru)
+  state.high = x.wrote(50, state.oldHigh)
+  state.missed = x.wrote(51, emptyMap<number, number>())
 }
 
 /**
@@ -1185,9 +1221,9 @@ function restoreOldRing(x: EvsWork): void {
  */
 function enterGather(x: EvsWork, cause: Cause): void {
   const { config, self, state } = x
-  x.become(49, 'Gather')
-  state.proc = x.wrote(50, union(state.proc, setOf<NodeId>([self])))
-  state.consensus = x.wrote(51, setOf<NodeId>([self]))
+  x.become(52, 'Gather')
+  state.proc = x.wrote(53, union(state.proc, setOf<NodeId>([self])))
+  state.consensus = x.wrote(54, setOf<NodeId>([self]))
   x.cancel(tokenLost)
   x.cancel(resend)
   x.cancel(holdToken)
@@ -1216,11 +1252,11 @@ function sendJoin(x: EvsWork): void {
  */
 function consensusExpired(x: EvsWork): void {
   const { config, self, state } = x
-  if (x.asked(52, subset(candidates(x), state.consensus))) {
-    state.consensus = x.wrote(53, setOf<NodeId>([self]))
+  if (x.asked(55, subset(candidates(x), state.consensus))) {
+    state.consensus = x.wrote(56, setOf<NodeId>([self]))
     x.arm(tokenLost, config.token)
   } else {
-    state.failed = x.wrote(54, union(state.failed, without(state.proc, state.consensus)))
+    state.failed = x.wrote(57, union(state.failed, without(state.proc, state.consensus)))
     enterGather(x, 'ConsensusTimeout')
   }
 }
@@ -1238,34 +1274,34 @@ function processJoin(
   leaving: boolean,
 ): void {
   const { config, self, state } = x
-  if (x.asked(55, same(theirs, state.proc) && same(accused, state.failed))) {
-    if (x.asked(56, !leaving)) {
-      state.consensus = x.wrote(57, union(state.consensus, setOf<NodeId>([peer])))
+  if (x.asked(58, same(theirs, state.proc) && same(accused, state.failed))) {
+    if (x.asked(59, !leaving)) {
+      state.consensus = x.wrote(60, union(state.consensus, setOf<NodeId>([peer])))
     }
-    if (!x.asked(58, subset(candidates(x), state.consensus))) return // others have yet to agree
-    if (x.asked(59, state.gaveUp)) {
-      state.proc = x.wrote(60, setOf<NodeId>([self]))
-      state.failed = x.wrote(61, emptySet<NodeId>())
+    if (!x.asked(61, subset(candidates(x), state.consensus))) return // others have yet to agree
+    if (x.asked(62, state.gaveUp)) {
+      state.proc = x.wrote(63, setOf<NodeId>([self]))
+      state.failed = x.wrote(64, emptySet<NodeId>())
       startCommit(x)
     } else {
-      if (!x.asked(62, size(candidates(x)) !== 0)) return // no candidate is left
+      if (!x.asked(65, size(candidates(x)) !== 0)) return // no candidate is left
       // the lowest candidate starts the ring
-      if (!x.asked(63, self === min(candidates(x), 'spec/totem/evs/gather.mu:139:22'))) return
+      if (!x.asked(66, self === min(candidates(x), 'spec/totem/evs/gather.mu:139:22'))) return
       startCommit(x)
     }
   } else {
     // the join adds nothing to this node's sets
-    if (!x.asked(64, !(subset(theirs, state.proc) && subset(accused, state.failed)))) return
-    if (!x.asked(65, !has(state.failed, peer))) return // it has failed
+    if (!x.asked(67, !(subset(theirs, state.proc) && subset(accused, state.failed)))) return
+    if (!x.asked(68, !has(state.failed, peer))) return // it has failed
     const isCurrent = !has(accused, self) || ringSeq >= state.ring.seq
     // the join lists this node as failed but predates its ring
-    if (!x.asked(66, isCurrent || config.answersStaleJoins)) return
+    if (!x.asked(69, isCurrent || config.answersStaleJoins)) return
     const more = has(accused, self) ? setOf<NodeId>([peer]) : has(state.members, peer) ? accused : emptySet<NodeId>()
     const tells = !(subset(theirs, state.proc) && subset(more, state.failed))
     // whom it accuses is no news, as it was not of our ring
-    if (!x.asked(67, tells || config.answersStaleJoins)) return
-    state.proc = x.wrote(68, union(state.proc, theirs))
-    state.failed = x.wrote(69, union(state.failed, more))
+    if (!x.asked(70, tells || config.answersStaleJoins)) return
+    state.proc = x.wrote(71, union(state.proc, theirs))
+    state.failed = x.wrote(72, union(state.failed, more))
     enterGather(x, 'MergeDuringJoin')
   }
 }
@@ -1277,10 +1313,10 @@ function processJoin(
 function startCommit(x: EvsWork): void {
   const { self, state } = x
   const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, 'spec/totem/evs/commit.mu:13:37') })
-  if (x.asked(70, !mayCreate(x, next.seq))) {
+  if (x.asked(73, !mayCreate(x, next.seq))) {
     reserve(x, next.seq)
   }
-  if (!x.asked(71, mayCreate(x, next.seq))) return // the number is being reserved, and the next join tries again
+  if (!x.asked(74, mayCreate(x, next.seq))) return // the number is being reserved, and the next join tries again
   enterCommit(
     x,
     CommitToken$({
@@ -1302,13 +1338,13 @@ function startCommit(x: EvsWork): void {
  */
 function enterCommit(x: EvsWork, c: CommitToken): void {
   const { config, state } = x
-  if (x.asked(72, !state.oldSaved)) {
-    state.oldRing = x.wrote(73, state.ring)
-    state.oldSaved = x.wrote(74, true)
+  if (x.asked(75, !state.oldSaved)) {
+    state.oldRing = x.wrote(76, state.ring)
+    state.oldSaved = x.wrote(77, true)
   }
-  x.become(75, 'Commit')
-  state.oldAru = x.wrote(76, state.aru)
-  state.oldHigh = x.wrote(77, state.high)
+  x.become(78, 'Commit')
+  state.oldAru = x.wrote(79, state.aru)
+  state.oldHigh = x.wrote(80, state.high)
   const mine = Entry$({
     oldRing: state.oldRing,
     aru: state.aru,
@@ -1316,24 +1352,24 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
     received: state.aru === state.high,
   })
   const entries = withEntry(c.entries, mine)
-  state.received = x.wrote(78, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:31:17').received)
-  state.ring = x.wrote(79, c.ring)
-  if (x.asked(80, config.reserve === 0)) {
-    state.stored = x.wrote(81, c.ring.seq)
+  state.received = x.wrote(81, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:31:17').received)
+  state.ring = x.wrote(82, c.ring)
+  if (x.asked(83, config.reserve === 0)) {
+    state.stored = x.wrote(84, c.ring.seq)
   } else {
     reserve(x, c.ring.seq)
   }
-  state.heardSeq = x.wrote(82, Math.max(state.heardSeq, c.ring.seq))
-  state.joining = x.wrote(83, c.members)
-  state.sentLast = x.wrote(84, 0)
-  state.waitedLast = x.wrote(85, 0)
+  state.heardSeq = x.wrote(85, Math.max(state.heardSeq, c.ring.seq))
+  state.joining = x.wrote(86, c.members)
+  state.sentLast = x.wrote(87, 0)
+  state.waitedLast = x.wrote(88, 0)
   const token = alter(c, {
     hop: int(c.hop + 1, 'spec/totem/evs/commit.mu:38:31'),
     entries,
     index: int(c.index + 1, 'spec/totem/evs/commit.mu:38:67'),
   })
   state.saved = x.wrote(
-    86,
+    89,
     Forming$({
       kind: 'Forming',
       token,
@@ -1360,12 +1396,12 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   const savedAru = state.oldAru
   const savedHigh = state.oldHigh
   const hadReceived = state.received
-  x.become(87, 'Recovery')
-  state.oldAru = x.wrote(88, savedAru)
-  state.oldHigh = x.wrote(89, savedHigh)
-  state.received = x.wrote(90, hadReceived)
-  state.joining = x.wrote(91, c.members)
-  state.entries = x.wrote(92, c.entries)
+  x.become(90, 'Recovery')
+  state.oldAru = x.wrote(91, savedAru)
+  state.oldHigh = x.wrote(92, savedHigh)
+  state.received = x.wrote(93, hadReceived)
+  state.joining = x.wrote(94, c.members)
+  state.entries = x.wrote(95, c.entries)
   const ours = keepPairs(
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
@@ -1377,13 +1413,13 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
     ),
     (n, e) => has(moved(x), n),
   )
-  if (x.asked(93, ours.values.some(e2 => !e2.received))) {
+  if (x.asked(96, ours.values.some(e2 => !e2.received))) {
     const low = min(
       concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)),
       'spec/totem/evs/recovery.mu:26:17',
     )
     state.owed = x.wrote(
-      94,
+      97,
       new List<Body>(
         pairs(state.store).filter(([s, m]) => s > low && s <= state.oldHigh).map(
           ([s, m]) => Old$({ kind: 'Old', of: m })
@@ -1391,15 +1427,15 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
       ),
     )
   }
-  state.fresh = x.wrote(95, emptyMap<number, SequencedMessage>())
-  state.aru = x.wrote(96, 0)
-  state.high = x.wrote(97, 0)
-  state.missed = x.wrote(98, emptyMap<number, number>())
-  state.stuck = x.wrote(99, 0)
-  state.myHop = x.wrote(100, -1)
-  state.unchanged = x.wrote(101, 0)
+  state.fresh = x.wrote(98, emptyMap<number, SequencedMessage>())
+  state.aru = x.wrote(99, 0)
+  state.high = x.wrote(100, 0)
+  state.missed = x.wrote(101, emptyMap<number, number>())
+  state.stuck = x.wrote(102, 0)
+  state.myHop = x.wrote(103, -1)
+  state.unchanged = x.wrote(104, 0)
   state.saved = x.wrote(
-    102,
+    105,
     Forming$({
       kind: 'Forming',
       token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:36:36') }),
@@ -1430,7 +1466,7 @@ function enterOperational(x: EvsWork): void {
       if (it.kind === 'Old') {
         const { of: inner } = it
         if (x.asked(
-          103,
+          106,
           same(inner.ring, state.oldRing) && inner.seq > state.released && s <= upTo && !has(old, inner.seq),
         )) {
           const key = inner.seq
@@ -1443,9 +1479,9 @@ function enterOperational(x: EvsWork): void {
       }
     }
   }
-  state.store = x.wrote(104, old)
+  state.store = x.wrote(107, old)
   state.safeUpTo = x.wrote(
-    105,
+    108,
     max(
       concat(
         List.of<number>(state.safeUpTo),
@@ -1460,58 +1496,58 @@ function enterOperational(x: EvsWork): void {
   )
   deliver(x)
   x.emit(TransitionalInstalled$({ kind: 'Moved', ring: state.ring, members: transitional }))
-  state.waiting = x.wrote(106, true)
+  state.waiting = x.wrote(109, true)
   let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
     gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:69:25')
-    state.delivered = x.wrote(107, s3)
-    if (x.asked(108, has(transitional, m3.from) || !gap)) {
+    state.delivered = x.wrote(110, s3)
+    if (x.asked(111, has(transitional, m3.from) || !gap)) {
       deliverMessage(x, m3)
     }
   }
-  x.become(109, 'Operational')
-  state.joining = x.wrote(110, list)
-  state.members = x.wrote(111, toSet(list))
-  state.proc = x.wrote(112, state.members)
-  state.failed = x.wrote(113, emptySet<NodeId>())
-  state.oldRing = x.wrote(114, state.ring)
-  state.oldSaved = x.wrote(115, false)
-  state.gaveUp = x.wrote(116, false)
+  x.become(112, 'Operational')
+  state.joining = x.wrote(113, list)
+  state.members = x.wrote(114, toSet(list))
+  state.proc = x.wrote(115, state.members)
+  state.failed = x.wrote(116, emptySet<NodeId>())
+  state.oldRing = x.wrote(117, state.ring)
+  state.oldSaved = x.wrote(118, false)
+  state.gaveUp = x.wrote(119, false)
   x.emit(Installed$({ kind: 'Installed', ring: state.ring, members: state.members }))
-  state.store = x.wrote(117, keepPairs(next, (s4, m4) => s4 > top))
-  state.aru = x.wrote(118, upTo)
-  state.high = x.wrote(119, top)
+  state.store = x.wrote(120, keepPairs(next, (s4, m4) => s4 > top))
+  state.aru = x.wrote(121, upTo)
+  state.high = x.wrote(122, top)
   state.delivered = x.wrote(
-    120,
+    123,
     max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:86:18'),
   )
-  state.released = x.wrote(121, state.delivered)
-  state.safeUpTo = x.wrote(122, 0)
-  state.lastAru = x.wrote(123, 0)
+  state.released = x.wrote(124, state.delivered)
+  state.safeUpTo = x.wrote(125, 0)
+  state.lastAru = x.wrote(126, 0)
 }
 
 /** The runtime saves the first step before it performs any effect. (spec/totem/evs/reservation.mu) */
 function reserveAtStart(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(124, config.reserve > 0)) return // each ring is saved before it is used
-  state.stored = x.wrote(125, reservationFor(x, state.ring.seq))
-  state.reserved = x.wrote(126, state.stored)
+  if (!x.asked(127, config.reserve > 0)) return // each ring is saved before it is used
+  state.stored = x.wrote(128, reservationFor(x, state.ring.seq))
+  state.reserved = x.wrote(129, state.stored)
 }
 
 /** spec/totem/evs/reservation.mu */
 function reserve(x: EvsWork, seq: number): void {
   const { state } = x
-  if (!x.asked(127, reservationFor(x, seq) > state.stored)) return // these numbers are reserved
-  state.stored = x.wrote(128, reservationFor(x, seq))
+  if (!x.asked(130, reservationFor(x, seq) > state.stored)) return // these numbers are reserved
+  state.stored = x.wrote(131, reservationFor(x, seq))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Evs', number: state.stored }))
 }
 
 /** After an orderly stop, the ring numbers continue without a jump. (spec/totem/evs/reservation.mu) */
 function releaseReservation(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(129, config.reserve > 0)) return // nothing is reserved
-  state.stored = x.wrote(130, state.ring.seq)
-  state.reserved = x.wrote(131, Math.min(state.reserved, state.stored))
+  if (!x.asked(132, config.reserve > 0)) return // nothing is reserved
+  state.stored = x.wrote(133, state.ring.seq)
+  state.reserved = x.wrote(134, Math.min(state.reserved, state.stored))
 }
 
 /** Returns the members that the next ring would have. */
@@ -1531,12 +1567,12 @@ function hasMessage({ state }: EvsReading, seq: number): boolean {
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '286:44')), 0)
-  const all = int(int(token.backlog + queued, '287:15') - state.waitedLast, '287:15')
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '287:44')), 0)
+  const all = int(int(token.backlog + queued, '288:15') - state.waitedLast, '288:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '289:17'), all, '289:17')
+  const share = div(int(config.window * state.waitedLast, '290:17'), all, '290:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
@@ -1634,223 +1670,228 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 272, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 273, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 274, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 276, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 280, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 281, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 296, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 297, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 310, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 311, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 312, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 328, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 329, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 329, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 329, column: 63, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 333, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 334, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 335, column: 15, text: 'awaitingSync' },
-  /* 19 */ { kind: 'assign', file, line: 336, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 338, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 341, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 341, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 348, column: 11, text: 'at < high and hasMessage(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 349, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 350, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 356, column: 8, text: 'retransQueue != []' },
-  /* 27 */ { kind: 'if', file, line: 357, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 359, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 361, column: 15, text: 't.moreOld and hasSetMoreOld' },
-  /* 30 */ { kind: 'assign', file, line: 363, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 367, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 367, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 368, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 369, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 369, column: 54, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 370, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 371, column: 8, text: 'rotations == 2' },
-  /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 47, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
-  /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 48, column: 7, text: 'store[m.seq] := m', field: 'store' },
-  /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 49, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
-  /* 41 */ { kind: 'while', file: 'spec/totem/evs/delivery.mu', line: 56, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
-  /* 42 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 57, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
-  /* 43 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 63, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
-  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 92, column: 10, text: 'held', reason: 'the token is not held' },
-  /* 45 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 93, column: 5, text: 'held := false', field: 'held' },
-  /* 46 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 23, column: 5, text: 'aru := oldAru', field: 'aru' },
-  /* 47 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 24, column: 5, text: 'high := oldHigh', field: 'high' },
-  /* 48 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 25, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 49 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 52, column: 5, text: 'become Gather', field: 'phase' },
-  /* 50 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 53, column: 5, text: 'proc := proc + { self }', field: 'proc' },
-  /* 51 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 54, column: 5, text: 'consensus := { self }', field: 'consensus' },
-  /* 52 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 83, column: 8, text: 'candidates() subset consensus' },
-  /* 53 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 84, column: 7, text: 'consensus := { self }', field: 'consensus' },
-  /* 54 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 87, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
-  /* 55 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 129, column: 8, text: 'theirs == proc and accused == failed' },
-  /* 56 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 130, column: 10, text: 'not leaving' },
-  /* 57 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 130, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
-  /* 58 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 131, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
-  /* 59 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 132, column: 10, text: 'failedToReceive' },
-  /* 60 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 134, column: 9, text: 'proc := { self }', field: 'proc' },
-  /* 61 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 135, column: 9, text: 'failed := {}', field: 'failed' },
-  /* 62 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 138, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
-  /* 63 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 139, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
-  /* 64 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 143, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
-  /* 65 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 144, column: 12, text: 'peer not in failed', reason: 'it has failed' },
-  /* 66 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 147, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
-  /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 151, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
-  /* 68 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 152, column: 7, text: 'proc := proc + theirs', field: 'proc' },
-  /* 69 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 153, column: 7, text: 'failed := failed + more', field: 'failed' },
-  /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 14, column: 8, text: 'not mayCreate(next.seq)' },
-  /* 71 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 15, column: 10, text: 'mayCreate(next.seq)', reason: 'the number is being reserved, and the next join tries again' },
-  /* 72 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 22, column: 8, text: 'not oldSaved' },
-  /* 73 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 23, column: 7, text: 'oldRing := ring', field: 'oldRing' },
-  /* 74 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 24, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
-  /* 75 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'become Commit', field: 'phase' },
-  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 27, column: 5, text: 'oldAru := aru', field: 'oldAru' },
-  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 28, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
-  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'received := entries[c.index].received', field: 'received' },
-  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 32, column: 5, text: 'ring := c.ring', field: 'ring' },
-  /* 80 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 33, column: 8, text: 'config.reserve == 0' },
-  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 30, text: 'stored := c.ring.seq', field: 'stored' },
-  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 34, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
-  /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 35, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 36, column: 5, text: 'sentLast := 0', field: 'sentLast' },
-  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
-  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 39, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 90 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'received := hadReceived', field: 'received' },
-  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 93 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 25, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
-  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'high := 0', field: 'high' },
-  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'aruStalls := 0', field: 'stuck' },
-  /* 100 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 36, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
-  /* 103 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 53, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 59, column: 5, text: 'store := old', field: 'store' },
-  /* 105 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 61, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
-  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 64, column: 5, text: 'awaitingSync := true', field: 'waiting' },
-  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 108 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 71, column: 10, text: 'm.from in transitional or not gap' },
-  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'become Operational', field: 'phase' },
-  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'joining := list', field: 'joining' },
-  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'proc := members', field: 'proc' },
-  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
-  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'high := top', field: 'high' },
-  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 121 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
-  /* 122 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 123 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 124 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 25, column: 10, text: 'config.reserve > 0', reason: 'each ring is saved before it is used' },
-  /* 125 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 26, column: 5, text: 'stored := reservationFor(ring.seq)', field: 'stored' },
-  /* 126 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 27, column: 5, text: 'reserved := stored', field: 'reserved' },
-  /* 127 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 31, column: 10, text: 'reservationFor(seq) > stored', reason: 'these numbers are reserved' },
-  /* 128 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 32, column: 5, text: 'stored := reservationFor(seq)', field: 'stored' },
-  /* 129 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 42, column: 10, text: 'config.reserve > 0', reason: 'nothing is reserved' },
-  /* 130 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 43, column: 5, text: 'stored := ring.seq', field: 'stored' },
-  /* 131 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 44, column: 5, text: 'reserved := min(reserved, stored)', field: 'reserved' },
-  /* 132 */ { kind: 'assign', file, line: 185, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 133 */ { kind: 'assign', file, line: 186, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
-  /* 134 */ { kind: 'when', file, line: 195, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 135 */ { kind: 'when', file, line: 196, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 136 */ { kind: 'when', file, line: 198, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 137 */ { kind: 'if', file, line: 200, column: 8, text: 'exhausted' },
-  /* 138 */ { kind: 'when', file, line: 201, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
-  /* 139 */ { kind: 'assign', file, line: 203, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 140 */ { kind: 'if', file, line: 206, column: 8, text: 'phase == Operational' },
-  /* 141 */ { kind: 'assign', file, line: 207, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 142 */ { kind: 'if', file, line: 221, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 143 */ { kind: 'assign', file, line: 221, column: 86, text: 'held := false', field: 'held' },
-  /* 144 */ { kind: 'if', file, line: 223, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 145 */ { kind: 'assign', file, line: 231, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 146 */ { kind: 'assign', file, line: 232, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
-  /* 147 */ { kind: 'if', file, line: 233, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 148 */ { kind: 'assign', file, line: 236, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
-  /* 149 */ { kind: 'if', file, line: 237, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
-  /* 150 */ { kind: 'assign', file, line: 238, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
-  /* 151 */ { kind: 'assign', file, line: 239, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 152 */ { kind: 'if', file, line: 241, column: 10, text: 'phase == Recovery' },
-  /* 153 */ { kind: 'assign', file, line: 244, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 154 */ { kind: 'if', file, line: 246, column: 10, text: 'phase == Recovery' },
-  /* 155 */ { kind: 'assign', file, line: 247, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 156 */ { kind: 'if', file, line: 249, column: 10, text: 'not holds' },
-  /* 157 */ { kind: 'if', file, line: 250, column: 10, text: 'phase == Operational' },
-  /* 158 */ { kind: 'if', file, line: 253, column: 10, text: 'holds' },
-  /* 159 */ { kind: 'when', file, line: 266, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
-  /* 160 */ { kind: 'when', file, line: 393, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 161 */ { kind: 'assign', file, line: 394, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 162 */ { kind: 'if', file, line: 395, column: 8, text: 'isRep()' },
-  /* 163 */ { kind: 'when', file, line: 401, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 164 */ { kind: 'assign', file, line: 402, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 165 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
-  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 167 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
-  /* 168 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
-  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 170 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 23, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
-  /* 171 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 172 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 32, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
-  /* 173 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 36, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 174 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
-  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 38, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
-  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 39, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 177 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 68, column: 8, text: 'first' },
-  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 180 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 76, column: 8, text: 'first' },
-  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 182 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 40, text: 'queue := next', field: 'queue' },
-  /* 183 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 83, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 85, column: 5, text: 'queue := queue + urgent', field: 'queue' },
-  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 86, column: 5, text: 'urgent := []', field: 'urgent' },
-  /* 187 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 87, column: 8, text: 'queue != []' },
-  /* 188 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 190 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 191 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 192 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 194 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 195 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 196 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 197 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 198 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 199 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 200 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 202 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 203 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
-  /* 204 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
-  /* 205 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
-  /* 206 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 207 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 56, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 208 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 57, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 209 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 65, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 210 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 211 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 72, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 212 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'originated := true', field: 'originated' },
-  /* 213 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 74, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 214 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 75, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
-  /* 215 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 36, column: 10, text: 'owner == "Evs"', reason: 'another machine waits for it' },
-  /* 216 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 37, column: 5, text: 'reserved := min(number, stored)', field: 'reserved' },
+  /* 0 */ { kind: 'if', file, line: 273, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 274, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 275, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 277, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 281, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 282, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 297, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 298, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 299, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 311, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 312, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 313, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 329, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 330, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 330, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 330, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 334, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 335, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 336, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 337, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 339, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 342, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 342, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 349, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 350, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 351, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 357, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 358, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 360, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 362, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 364, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 368, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 368, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 369, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 370, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 370, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 371, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 372, column: 8, text: 'rotations == 2' },
+  /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 52, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
+  /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 53, column: 7, text: 'store[m.seq] := m', field: 'store' },
+  /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 54, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
+  /* 41 */ { kind: 'while', file: 'spec/totem/evs/delivery.mu', line: 61, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
+  /* 42 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
+  /* 43 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 68, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
+  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 78, column: 10, text: 'stableAt is Some(seq) and seq <= safeUpTo', reason: 'no request can be answered' },
+  /* 45 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 78, column: 36, text: 'seq <= safeUpTo', reason: 'no request can be answered' },
+  /* 46 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'stableAt := None', field: 'stableAt' },
+  /* 47 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 108, column: 10, text: 'held', reason: 'the token is not held' },
+  /* 48 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 109, column: 5, text: 'held := false', field: 'held' },
+  /* 49 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 23, column: 5, text: 'aru := oldAru', field: 'aru' },
+  /* 50 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 24, column: 5, text: 'high := oldHigh', field: 'high' },
+  /* 51 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 25, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 52 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 52, column: 5, text: 'become Gather', field: 'phase' },
+  /* 53 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 53, column: 5, text: 'proc := proc + { self }', field: 'proc' },
+  /* 54 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 54, column: 5, text: 'consensus := { self }', field: 'consensus' },
+  /* 55 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 83, column: 8, text: 'candidates() subset consensus' },
+  /* 56 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 84, column: 7, text: 'consensus := { self }', field: 'consensus' },
+  /* 57 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 87, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
+  /* 58 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 129, column: 8, text: 'theirs == proc and accused == failed' },
+  /* 59 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 130, column: 10, text: 'not leaving' },
+  /* 60 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 130, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
+  /* 61 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 131, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
+  /* 62 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 132, column: 10, text: 'failedToReceive' },
+  /* 63 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 134, column: 9, text: 'proc := { self }', field: 'proc' },
+  /* 64 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 135, column: 9, text: 'failed := {}', field: 'failed' },
+  /* 65 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 138, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
+  /* 66 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 139, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
+  /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 143, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
+  /* 68 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 144, column: 12, text: 'peer not in failed', reason: 'it has failed' },
+  /* 69 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 147, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
+  /* 70 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 151, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
+  /* 71 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 152, column: 7, text: 'proc := proc + theirs', field: 'proc' },
+  /* 72 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 153, column: 7, text: 'failed := failed + more', field: 'failed' },
+  /* 73 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 14, column: 8, text: 'not mayCreate(next.seq)' },
+  /* 74 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 15, column: 10, text: 'mayCreate(next.seq)', reason: 'the number is being reserved, and the next join tries again' },
+  /* 75 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 22, column: 8, text: 'not oldSaved' },
+  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 23, column: 7, text: 'oldRing := ring', field: 'oldRing' },
+  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 24, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
+  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'become Commit', field: 'phase' },
+  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 27, column: 5, text: 'oldAru := aru', field: 'oldAru' },
+  /* 80 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 28, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
+  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'received := entries[c.index].received', field: 'received' },
+  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 32, column: 5, text: 'ring := c.ring', field: 'ring' },
+  /* 83 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 33, column: 8, text: 'config.reserve == 0' },
+  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 30, text: 'stored := c.ring.seq', field: 'stored' },
+  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 34, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
+  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 35, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 36, column: 5, text: 'sentLast := 0', field: 'sentLast' },
+  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
+  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 39, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
+  /* 90 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
+  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
+  /* 93 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'received := hadReceived', field: 'received' },
+  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 96 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 25, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
+  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 100 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'high := 0', field: 'high' },
+  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'aruStalls := 0', field: 'stuck' },
+  /* 103 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 105 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 36, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
+  /* 106 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 53, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 59, column: 5, text: 'store := old', field: 'store' },
+  /* 108 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 61, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
+  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 64, column: 5, text: 'awaitingSync := true', field: 'waiting' },
+  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 111 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 71, column: 10, text: 'm.from in transitional or not gap' },
+  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'become Operational', field: 'phase' },
+  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'joining := list', field: 'joining' },
+  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'proc := members', field: 'proc' },
+  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
+  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 121 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 122 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'high := top', field: 'high' },
+  /* 123 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 124 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
+  /* 125 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 126 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 127 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 25, column: 10, text: 'config.reserve > 0', reason: 'each ring is saved before it is used' },
+  /* 128 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 26, column: 5, text: 'stored := reservationFor(ring.seq)', field: 'stored' },
+  /* 129 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 27, column: 5, text: 'reserved := stored', field: 'reserved' },
+  /* 130 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 31, column: 10, text: 'reservationFor(seq) > stored', reason: 'these numbers are reserved' },
+  /* 131 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 32, column: 5, text: 'stored := reservationFor(seq)', field: 'stored' },
+  /* 132 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 42, column: 10, text: 'config.reserve > 0', reason: 'nothing is reserved' },
+  /* 133 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 43, column: 5, text: 'stored := ring.seq', field: 'stored' },
+  /* 134 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 44, column: 5, text: 'reserved := min(reserved, stored)', field: 'reserved' },
+  /* 135 */ { kind: 'assign', file, line: 185, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 136 */ { kind: 'assign', file, line: 186, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 137 */ { kind: 'when', file, line: 195, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 138 */ { kind: 'when', file, line: 196, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 139 */ { kind: 'when', file, line: 198, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 140 */ { kind: 'if', file, line: 200, column: 8, text: 'exhausted' },
+  /* 141 */ { kind: 'when', file, line: 201, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
+  /* 142 */ { kind: 'assign', file, line: 203, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 143 */ { kind: 'if', file, line: 206, column: 8, text: 'phase == Operational' },
+  /* 144 */ { kind: 'assign', file, line: 207, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 145 */ { kind: 'if', file, line: 222, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 146 */ { kind: 'assign', file, line: 222, column: 86, text: 'held := false', field: 'held' },
+  /* 147 */ { kind: 'if', file, line: 224, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 148 */ { kind: 'assign', file, line: 232, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 149 */ { kind: 'assign', file, line: 233, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 150 */ { kind: 'if', file, line: 234, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 151 */ { kind: 'assign', file, line: 237, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 152 */ { kind: 'if', file, line: 238, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 153 */ { kind: 'assign', file, line: 239, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 154 */ { kind: 'assign', file, line: 240, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 155 */ { kind: 'if', file, line: 242, column: 10, text: 'phase == Recovery' },
+  /* 156 */ { kind: 'assign', file, line: 245, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 157 */ { kind: 'if', file, line: 247, column: 10, text: 'phase == Recovery' },
+  /* 158 */ { kind: 'assign', file, line: 248, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 159 */ { kind: 'if', file, line: 250, column: 10, text: 'not holds' },
+  /* 160 */ { kind: 'if', file, line: 251, column: 10, text: 'phase == Operational' },
+  /* 161 */ { kind: 'if', file, line: 254, column: 10, text: 'holds' },
+  /* 162 */ { kind: 'when', file, line: 267, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
+  /* 163 */ { kind: 'when', file, line: 394, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 164 */ { kind: 'assign', file, line: 395, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 165 */ { kind: 'if', file, line: 396, column: 8, text: 'isRep()' },
+  /* 166 */ { kind: 'when', file, line: 402, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 167 */ { kind: 'assign', file, line: 403, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 168 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 13, column: 8, text: 'of.ring != ring' },
+  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 14, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 170 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 23, column: 8, text: 'of.ring != ring' },
+  /* 171 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 24, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 25, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 173 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 28, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
+  /* 174 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 35, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 175 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
+  /* 176 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 41, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 177 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 42, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 44, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 180 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 73, column: 10, text: 'phase == Operational and asked == ring', reason: 'that ring has ended' },
+  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 74, column: 5, text: 'stableAt := Some(delivered)', field: 'stableAt' },
+  /* 182 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 84, column: 8, text: 'first' },
+  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 185 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 92, column: 8, text: 'first' },
+  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 92, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 92, column: 40, text: 'queue := next', field: 'queue' },
+  /* 188 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 99, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 189 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 100, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 190 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 101, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 102, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 192 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 103, column: 8, text: 'queue != []' },
+  /* 193 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 194 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 196 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 197 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 198 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 199 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 200 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 201 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 202 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 203 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 204 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 205 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 206 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 207 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 208 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
+  /* 209 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
+  /* 210 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
+  /* 211 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 212 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 56, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 213 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 57, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 214 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 65, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 215 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 216 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 72, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 217 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'originated := true', field: 'originated' },
+  /* 218 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 74, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 219 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 75, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 220 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 36, column: 10, text: 'owner == "Evs"', reason: 'another machine waits for it' },
+  /* 221 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 37, column: 5, text: 'reserved := min(number, stored)', field: 'reserved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1920,6 +1961,7 @@ const rules: Rules<EvsConfig, EvsState> = {
     },
     { name: 'installSeq', shape: { kind: 'int' }, durable: false, phases: ['Recovery'] },
     { name: 'rotations', shape: { kind: 'int', min: 0, max: 2 }, durable: false, phases: ['Recovery'] },
+    { name: 'stableAt', shape: { kind: 'option', of: { kind: 'int' } }, durable: false, phases: ['Operational'] },
     { name: 'reserved', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
@@ -1928,8 +1970,15 @@ const rules: Rules<EvsConfig, EvsState> = {
 }
 
 export const Evs: Machine<EvsConfig, EvsState, {
-  hears: RenewRing | Send | SendTogether | SyncDone | SaveEnded | Leave,
-  emits: RingExhausted | Sequenced | Delivered | GatherEntered | TransitionalInstalled | Installed | AwaitSave,
+  hears: RenewRing | AwaitStability | Send | SendTogether | SyncDone | SaveEnded | Leave,
+  emits: RingExhausted
+    | Sequenced
+    | Delivered
+    | MessagesStable
+    | GatherEntered
+    | TransitionalInstalled
+    | Installed
+    | AwaitSave,
   messages: Token | HoldCancel | Mcast | MergeDetect | Join | CommitToken,
 }> = {
   kind: 'machine',
@@ -1948,12 +1997,13 @@ export const Evs: Machine<EvsConfig, EvsState, {
     { kind: 'record', name: 'mergeCheck', tag: true, fields: [] },
   ],
   receives: [TokenShape, HoldCancelShape, McastShape, MergeDetectShape, JoinShape, CommitTokenShape],
-  hears: [RenewRingShape, SendShape, SendTogetherShape, SyncDoneShape, SaveEndedShape, LeaveShape],
+  hears: [RenewRingShape, AwaitStabilityShape, SendShape, SendTogetherShape, SyncDoneShape, SaveEndedShape, LeaveShape],
   sends: [McastShape, TokenShape, CommitTokenShape, HoldCancelShape, JoinShape, MergeDetectShape],
   emits: [
     RingExhaustedShape,
     SequencedShape,
     DeliveredShape,
+    MessagesStableShape,
     GatherEnteredShape,
     TransitionalInstalledShape,
     InstalledShape,

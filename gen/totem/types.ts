@@ -241,6 +241,14 @@ export type Leave = Rec & { readonly kind: 'Leave' }
 /** Down: form a new ring with the same members, so that the services synchronise again. */
 export type RenewRing = Rec & { readonly kind: 'RenewRing' }
 
+/**
+ * Down: answer with `MessagesStable` once every member of this ring has received all messages that this node has delivered so far. If
+ * the ring ends before that is known, there is no answer.
+ */
+export type AwaitStability = Rec & { readonly kind: 'AwaitStability'; readonly ring: Ring }
+
+export type MessagesStable = Rec & { readonly kind: 'MessagesStable'; readonly ring: Ring }
+
 /** Down: multicast this payload to all members, including this node, in total order. */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
@@ -606,6 +614,20 @@ export const SyncDoneShape: RecordShape = {
 export const LeaveShape: RecordShape = { kind: 'record', name: 'Leave', tag: true, fields: [] }
 
 export const RenewRingShape: RecordShape = { kind: 'record', name: 'RenewRing', tag: true, fields: [] }
+
+export const AwaitStabilityShape: RecordShape = {
+  kind: 'record',
+  name: 'AwaitStability',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
+export const MessagesStableShape: RecordShape = {
+  kind: 'record',
+  name: 'MessagesStable',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
 
 export const MulticastShape: RecordShape = {
   kind: 'record',

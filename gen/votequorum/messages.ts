@@ -217,6 +217,16 @@ export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly nam
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
+/**
+ * From `cluster/replication`, on a node with a CIB: the partition has gained or lost the right to act (see `cluster/authority`). No ring
+ * has that right at first.
+ */
+export type AuthorityChanged = Rec & {
+  readonly kind: 'AuthorityChanged'
+  readonly ring: Ring
+  readonly mayAct: boolean
+}
+
 export const TieBreakerShape: EnumShape = {
   kind: 'enum',
   name: 'TieBreaker',
@@ -516,6 +526,13 @@ export const SpeakingShape: EnumShape = {
   kind: 'enum',
   name: 'Speaking',
   cases: [{ name: 'AtOnce', fields: [] }, { name: 'InTurn', fields: [] }, { name: 'Synchronised', fields: [] }],
+}
+
+export const AuthorityChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'AuthorityChanged',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'mayAct', shape: { kind: 'bool' } }],
 }
 
 export const deviceFlags: SortedSet<Flag> = setOf<Flag>(

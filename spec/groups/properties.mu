@@ -8,10 +8,12 @@
 ///   `staysOut`).
 /// - VS5: views are installed only with quorum, and each continues the latest one (`primary`, `overlaps`, `advances`, `fromTheLast`).
 /// - VS6: messages flow only while a view is open (installed, with no ring change, block or eviction since), and none is lost silently
-///   (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`).
+///   (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`). The last messages of a view may instead directly precede
+///   the process's next view.
 /// - VS7, VS8: a process sees all membership events in one order, even if quorum is reported separately (`oneView`, `inOrder`).
 /// - VS9: if one node considers another foreign (dirty, and in another part), the reverse holds too (`symmetric`).
 /// - VS10: a process must discard its state only for a later view of its own lineage, or by an administrator's choice (`keepsState`).
+/// - VS11: the processes that continue from a view receive every message that any process receives in it (`reachesSurvivors`).
 
 use totem/recording: Unrecorded
 use totem/types: Stamp, ViewId, View
@@ -39,6 +41,8 @@ type GroupHistory = {
   along: map<Node, set<Node>> = {},
   open: set<Node> = {},
   quorate: set<Node> = {},
+  // The nodes that have received a message since their view closed.
+  finishing: set<Node> = {},
   // Incarnations that have state, with the first view that gave it to them.
   dirty: map<Member, ViewId> = {},
   evicted: map<Member, ViewId> = {},
@@ -52,6 +56,7 @@ type GroupHistory = {
 fn forget(inout h: GroupHistory, node: Node) {
   h := h with {
     open: h.open - { node },
+    finishing: h.finishing - { node },
     last: h.last - { node },
     along: h.along - { node },
     received: h.received - { node }
@@ -82,7 +87,9 @@ monitor Synchrony {
 
   on Published(event, group) at node {
     let h = historyOf(group)
-    groups[group] := h
+    // VS6
+    assert receivesWhenOpen: node not in h.finishing or event is Installs(_)
+    groups[group] := h with { finishing: h.finishing - { node } }
     match event {
       Nodes(_) => groups[group] := h with { open: h.open - { node }, quorate: h.quorate - { node } }
       QuorumIs(yes) => groups[group].quorate := if yes then h.quorate + { node } else h.quorate - { node }
@@ -154,7 +161,8 @@ monitor Synchrony {
   on Received(view, body, from, group) at node {
     var h = historyOf(group)
     // VS6
-    assert receivesWhenOpen: node in h.open
+    assert receivesWhenOpen: node in h.open + h.quorate
+    if node not in h.open { h.finishing := h.finishing + { node } }
     // VS3
     assert inItsView: match get(h.last, node) {
       None => node in h.unknown

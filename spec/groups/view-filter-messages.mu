@@ -11,7 +11,7 @@ type Reason =
   | SeveralDirty
   // A member remembers a later view than that of the dirty processes.
   | Behind
-  // Quorum is not unique, and a missing node has not been confirmed as fenced.
+  // An absent member of the latest view has not been confirmed as fenced.
   | Unfenced
   // No process is in the group.
   | Nobody
@@ -37,9 +37,10 @@ type Departure =
   | WasEvicted
   | NodeLost
 
-/// `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
+/// `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. It is not `stable` if the ring has ended before
+/// every member was known to have it.
 signal FilterSend as "Cast"(message: GroupMessage, group: text = "")
-signal FilterDeliver as "Heard"(message: GroupMessage, from: Node, group: text = "")
+signal FilterDeliver as "Heard"(message: GroupMessage, from: Node, group: text = "", stable: bool = true)
 /// From the ring, in order with deliveries: the transitional configuration, and then the regular one.
 signal FilterTransitional as "CameAlong"(ring: Ring, members: set<Node>)
 signal RingInstalled(ring: Ring, members: set<Node>)
@@ -58,11 +59,13 @@ signal Gone(group: text = "")
 signal NameWinner as "Name"(winner: Node, group: text = "")
 /// From the controller: these absent nodes were fenced or have shut down, since they were last in a ring with this node.
 signal NodesDown(nodes: set<Node>)
+/// From the controller, once it has the status of a ring and after each change of the CIB: these absent nodes have yet to be fenced.
+signal FencingDue(ring: Ring, nodes: set<Node>)
 
 /// To the process: a message of the view that is installed.
 signal Received(view: ViewId, body: text, from: Node, group: text = "")
-/// To the process: these messages were not sent and will not be.
-signal Dropped(bodies: list<text>, group: text = "")
+/// To the process: these messages will not be delivered to it. Other processes may have received the first `doubtful` of them.
+signal Dropped(bodies: list<text>, group: text = "", doubtful: int = 0)
 
 /// A membership event for the process.
 type Event =

@@ -2,7 +2,7 @@
 
 use totem/types: ViewId, View, Standing
 use groups/view-filter-decision: idOf
-use groups/view-filter-state: isInView
+use groups/view-filter-state: isInView, WithheldMessage
 use groups/view-filter-messages: FilterSend, ToGroup, LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped,
   later
 
@@ -60,17 +60,35 @@ part of ViewFilter {
     }
   }
 
-  routine receiveMessage(group: text, peer: Node, id: ViewId, body: text) {
+  routine receiveMessage(group: text, peer: Node, id: ViewId, body: text, stable: bool) {
     let f = filters[group]
     when isInView(f) else "no view is open"
     when idOf(f.view) == Some(id) else "sent in another view"
-    if peer == self { filters[group].pending := drop(f.pending, 1) }
+    if stable {
+      passToProcess(group, peer, id, body)
+    } else {
+      filters[group].withheld := append(f.withheld, WithheldMessage(from: peer, body))
+    }
+  }
+  routine passToProcess(group: text, peer: Node, id: ViewId, body: text) {
+    if peer == self { filters[group].pending := drop(filters[group].pending, 1) }
     emit Received(view: id, body: body, from: peer, group)
+  }
+
+  /// The process continues into the next view, so it gets the rest of the messages of its last one.
+  routine releaseWithheld(group: text) {
+    when filters[group].view is Some(last) else "the process has had no view"
+    for one in filters[group].withheld { passToProcess(group, one.from, last.id, one.body) }
+    filters[group].withheld := []
   }
 
   /// Reports the pending messages as dropped.
   routine dropPending(group: text) {
-    if filters[group].pending != [] { emit Dropped(bodies: filters[group].pending, group) }
+    let doubtful = size([one for one in filters[group].withheld where one.from == self])
+    if filters[group].pending != [] {
+      emit Dropped(bodies: filters[group].pending, group, doubtful)
+    }
+    filters[group].withheld := []
     filters[group].pending := []
   }
 }

@@ -12,6 +12,11 @@ type FilterStage =
   | Storing(coming: View, ready: set<Node>, cause: Cause, superseded: set<Node>)
   | Running(id: ViewId, nodes: set<Node>, superseded: set<Node>)
 
+/// What a decided view waits for before this node stores it (see `groups/view-filter-authority`).
+type Postponement = ForAuthority | ForFencing
+
+type WithheldMessage = { from: Node, body: text }
+
 /// A node's state in one group.
 type Filter = {
   stage: FilterStage,
@@ -25,6 +30,9 @@ type Filter = {
   steady: bool = false,
   // The process's messages that have not been delivered back to this node yet.
   pending: list<text> = [],
+  // The last messages of `view`, which the side that continues may lack. The process gets them only if it continues itself.
+  withheld: list<WithheldMessage> = [],
+  postponed: Postponement? = None,
   // The members of `view` that have asked to leave.
   resigned: set<Node> = {},
   // The number of membership events published in this round.

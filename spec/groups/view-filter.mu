@@ -18,11 +18,11 @@
 /// 1. A ring is installed, or a process enters or leaves. The filter enters `Reporting`.
 /// 2. Once it knows whether the ring is quorate, each node multicasts `State`. The report carries that result, so all members decide at
 ///    the same point of the total order.
-/// 3. With all reports delivered, each node computes the outcome (`groups/view-filter-decision`). It enters `Halted`, or
-///    stores the next view, multicasts `Ready` and enters `Storing`.
+/// 3. With all reports delivered, each node computes the outcome (`groups/view-filter-decision`). It enters `Halted` or `Storing`.
+///    There it stores the next view as soon as it may (`groups/view-filter-authority`), and multicasts `Ready`.
 /// 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Running`.
 ///
-/// Invariants. `groups/properties` states VS1 to VS9: in short, all dirty processes of a view come from one previous view,
+/// Invariants. `groups/properties` states VS1 to VS11: in short, all dirty processes of a view come from one previous view,
 /// in which they received the same messages.
 /// `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with exchanges that always complete, `Late2` and `Late3`
 /// (groups/models/view-filter-delayed) with interrupted ones, and `Viewed2` (groups/models/views) with votequorum.
@@ -44,7 +44,6 @@
 /// at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A
 /// paused node is treated as a slow one.
 
-use totem/saves: AwaitSave, SaveEnded
 use totem/types: Ring, Stamp, View, Standing, Memory, Report
 use groups/view-filter-decision: Exchange, departuresFrom, foreignTo, isEligible, mustDiscard, outcomeOf, supersededBy,
   whyNot
@@ -67,6 +66,9 @@ machine ViewFilter {
     /// Whether at most one partition can be quorate. If not, as with two_node, a group blocks while a member of its latest view is
     /// absent, until `NodesDown` or `NameWinner`.
     uniqueQuorum: bool = true
+    /// Whether the node has a CIB, and whether a view then waits for fencing (see `groups/view-filter-authority`).
+    hasCib: bool = false
+    awaitsFencing: bool = true
     /// Whether `Ready` waits for the save of its view (see `totem/saves`).
     awaitsSaves: bool = false deployed true
   }
@@ -152,6 +154,7 @@ machine ViewFilter {
   /// Starts an exchange, and discards the messages of the previous one.
   routine startExchange(group: text, named: Node?) {
     enter(group, Reporting)
+    filters[group].postponed := None
     filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)
     reportDown(group)
     report(group)
@@ -191,31 +194,19 @@ machine ViewFilter {
       Goes(coming) => {
         enter(group, Storing(coming, {}, whyNot(x, self), supersededBy(x, coming)))
         filters[group].exchange := Exchange(at: x.at, reports: x.reports)
-        let included = get(coming.members, self) == Some(filters[group].incarnation)
-        remember(group, Memory(view: coming.id, members: keys(coming.members), included))
-        if not config.uniqueQuorum { witnessedGroups := witnessedGroups + { group } }
-        if config.awaitsSaves {
-          unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))
-          emit AwaitSave(owner: "ViewFilter", number: 0)
-        } else {
-          emit FilterSend(message: Ready(x.at), group)
-        }
+        if x.named == None { storeWhenPermitted(group, coming) } else { storeView(group, coming) }
       }
     }
   }
 
-  on SaveEnded(owner) {
-    when owner == "ViewFilter" and unsavedViews != [] else "another machine waits for it"
-    let saved = unsavedViews[0]
-    unsavedViews := drop(unsavedViews, 1)
-    when get(filters, saved.group) is Some(f) and f.exchange.at == saved.at else "another exchange has begun"
-    emit FilterSend(message: Ready(saved.at), group: saved.group)
-  }
+  include groups/view-filter-authority
 
   routine installOrEvict(group: text, coming: View, cause: Cause, departures: map<Node, Departure>) {
     filters[group].resigned := {}
+    let included = get(coming.members, self) == Some(filters[group].incarnation)
+    if included { releaseWithheld(group) }
     let f = filters[group]
-    if get(coming.members, self) == Some(f.incarnation) {
+    if included {
       filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }
       publishWith(group, Installs(coming), departures)
       for body in f.pending { emit FilterSend(message: App(view: coming.id, body: body), group) }
@@ -277,6 +268,7 @@ machine ViewFilter {
     members := installed & (config.participants ?? installed)
     closing := false
     downNodes := {}
+    unfencedNodes := None
     verdict := None
     if early is Some(result) and result.ring == ring { recordQuorum(result.quorate) }
     for group in keys(filters) { beginRing(group) }
@@ -320,6 +312,7 @@ machine ViewFilter {
       if verdict is Some(quorate) { publish(group, QuorumIs(quorate)) }
       reportDown(group)
     }
+    reviewPostponed()
   }
 
   on NameWinner(winner: who, group) {
@@ -337,7 +330,7 @@ machine ViewFilter {
 
   // ---------------------------------------------------------------- inputs: the other filters
 
-  on FilterDeliver(message, from: peer, group) {
+  on FilterDeliver(message, from: peer, group, stable) {
     when takesPart(peer) else "the sender is not a participant"
     if size(filters) < 2 * mostViewGroups { open(group) }
     when group in filters else "this node does not take part in the group"
@@ -352,7 +345,7 @@ machine ViewFilter {
         if peer == self and which == filters[group].incarnation { completeLeave(group) }
         nextRound(group, None)
       }
-      App(id, body) => receiveMessage(group, peer, id, body)
+      App(id, body) => receiveMessage(group, peer, id, body, stable)
     }
   }
 

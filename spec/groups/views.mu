@@ -6,13 +6,18 @@
 /// ring they are held until the services have synchronised. On the wire each is a multicast to a CPG group that no process joins, so
 /// corosync orders it and delivers it to no client. Clients use the `View…` signals below.
 ///
+/// An application's message reaches the filter only when every member of the ring has received it, and later messages wait behind it.
+/// This needs no flag from the sender, so it also holds beside earlier releases. If the ring ends first, the filter withholds the message
+/// unless its process continues. `Viewed2Loses` (groups/models/unstable-messages) checks that.
+///
 /// In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
 /// `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
 ///
 /// `Viewed2` and the models derived from it (groups/models/views) check the invariants of groups/properties. `Viewed2Says` also checks
 /// that flow control counts exactly the pending messages (`owed`).
 
-use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, Payload, ViewId
+use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, Payload, ViewId, GroupMessage,
+  AwaitStability, MessagesStable
 use votequorum/messages: QuorumChanged
 use groups/view-filter-messages: FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum, ToGroup,
   LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped, Published, Departure, Event, Position, mostViewGroups
@@ -42,13 +47,15 @@ signal ViewEvent(
   down: set<Node> = {}
 )
 signal ViewDeliver(client: int, view: ViewId, body: text, node: Node)
-signal ViewDropped(client: int, count: int)
+signal ViewDropped(client: int, count: int, doubtful: int = 0)
 /// To a client: its leave is complete.
 signal ViewLeft(client: int)
 
 /// The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
 type Presence = Present | Going | Outcast
 type Process = { client: int, presence: Presence }
+
+type Arrival = { group: text, from: Node, message: GroupMessage }
 
 /// The size of the largest message. Clients split larger data, because a node retains each message until it is delivered back, and
 /// resends it in the next view.
@@ -80,6 +87,9 @@ machine Views {
     synchronised: bool = false
     /// The messages that wait for the end of the synchronisation.
     held: list<Payload> = []
+    /// The delivered messages that some member may still lack. The pending `AwaitStability` covers the first `awaitedArrivals`.
+    arrivals: list<Arrival> = []
+    awaitedArrivals: int = 0
   }
 
   fn keyOf(group: text): text = if config.group == Some(group) then "" else group
@@ -201,10 +211,10 @@ machine Views {
     when get(attendees, group) is Some(one) else "no process is in the group here"
     emit ViewDeliver(client: one.client, view: view, body: body, node: from)
   }
-  on Dropped(bodies, group) {
+  on Dropped(bodies, group, doubtful) {
     owing := owing - { group }
     when get(attendees, group) is Some(one) else "no process is in the group here"
-    emit ViewDropped(client: one.client, count: size(bodies))
+    emit ViewDropped(client: one.client, count: size(bodies), doubtful)
   }
   on Gone(group) {
     when get(attendees, group) is Some(one) and one.presence == Going else "no leave is pending"
@@ -221,21 +231,49 @@ machine Views {
   /// Nodes that disagree on the participants, or on whether the group is configured, do not hear each other. Their exchange never ends.
   on Deliver(payload, from: peer) {
     match payload {
-      FilterMcast(name, message) where isConfigured(name) => emit FilterDeliver(message, from: peer, group: keyOf(name))
+      FilterMcast(name, message) where isConfigured(name) => arrive(keyOf(name), peer, message)
       OpenedMcast(name, listed, message) where config.opens
         and listed == config.listed
         and name != ""
-        and not isConfigured(name) => emit FilterDeliver(message, from: peer, group: name)
+        and not isConfigured(name) => arrive(name, peer, message)
       _ => ignore "of another service"
     }
   }
+  routine arrive(group: text, peer: Node, message: GroupMessage) {
+    if arrivals == [] and not message is App(_, _) {
+      emit FilterDeliver(message, from: peer, group)
+    } else {
+      arrivals := append(arrivals, Arrival(group, from: peer, message))
+      awaitArrivals()
+    }
+  }
+  routine awaitArrivals() {
+    when ring is Some(now) and arrivals != [] and awaitedArrivals == 0 else "no further request is due"
+    awaitedArrivals := size(arrivals)
+    emit AwaitStability(ring: now)
+  }
+  on MessagesStable(ring: its) {
+    when ring == Some(its) else "the ring is an earlier one"
+    passArrivals(awaitedArrivals, true)
+    awaitArrivals()
+  }
+  routine passArrivals(count: int, stable: bool) {
+    for one in take(arrivals, count) {
+      emit FilterDeliver(one.message, from: one.from, group: one.group, stable)
+    }
+    arrivals := drop(arrivals, count)
+    awaitedArrivals := 0
+  }
+
   /// This machine forwards configuration changes, so that the filter receives them in order with the messages.
   on Transitional(ring, members) {
     when serves() else "this node has no group with views"
+    passArrivals(size(arrivals), false)
     emit FilterTransitional(ring, members: members)
   }
   on Regular(ring: installed, members) {
     when serves() else "this node has no group with views"
+    passArrivals(size(arrivals), false)
     ring := Some(installed)
     synchronised := false
     emit RingInstalled(ring: installed, members: members)

@@ -206,6 +206,7 @@ machine Evs {
     if phase == Operational {
       safeUpTo := max(safeUpTo, min(before, token.aru))
       release(min(token.aru, before))
+      reportStability()
     }
     let queued = if phase == Recovery then size(retransQueue) else if awaitingSync then size(urgent) else size(queue)
     var t = token

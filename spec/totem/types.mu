@@ -141,6 +141,10 @@ signal SyncDone(ring: Ring)
 signal Leave
 /// Down: form a new ring with the same members, so that the services synchronise again.
 signal RenewRing
+/// Down: answer with `MessagesStable` once every member of this ring has received all messages that this node has delivered so far. If
+/// the ring ends before that is known, there is no answer.
+signal AwaitStability(ring: Ring)
+signal MessagesStable(ring: Ring)
 
 // ------------------------------------------------------------------ between the packing layer and the services
 

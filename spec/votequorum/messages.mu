@@ -135,3 +135,7 @@ fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
 /// - `InTurn`: it waits for `SyncTurn` from a model's abstract membership (`views`), and may receive other members' `NodeInfo` first.
 /// - `Synchronised`: it waits until `Sync` (totem/sync) synchronises the votequorum service. `Sync` also signals the end of the exchange.
 type Speaking = AtOnce | InTurn | Synchronised
+
+/// From `cluster/replication`, on a node with a CIB: the partition has gained or lost the right to act (see `cluster/authority`). No ring
+/// has that right at first.
+signal AuthorityChanged(ring: Ring, mayAct: bool)

@@ -80,7 +80,7 @@ export interface ViewInstalled extends Stamped, TellsDown {
  * - `no-quorum`: the partition is inquorate.
  * - `several-dirty`: several former partitions have application state (are dirty), and not exactly one of them kept quorum throughout.
  * - `behind`: a node remembers a later view than the processes with state.
- * - `unfenced`: both nodes could be quorate alone, as with `two_node`, and the absent one is not confirmed as fenced.
+ * - `unfenced`: a lost member is not confirmed as fenced. Without a CIB, only a node with `two_node` waits for that.
  * - `nobody`: the group is empty.
  */
 export interface Blocked extends Stamped {
@@ -116,6 +116,8 @@ export interface ViewMessage {
 export interface Unsent {
   readonly event: 'unsent'
   readonly count: number
+  /** So many of them, the oldest, were under way when the ring ended. The side that continues may have delivered those. */
+  readonly doubtful?: number
 }
 
 /** The process has left the group at its own request. */

@@ -57,9 +57,11 @@ function adviceOn({ group, reason, superseded }: ViewStatus): (readonly [string,
       )
     case 'unfenced':
       return advice(
-        'the other node is absent and not fenced, so it may still serve the group',
+        'a member of the last view is absent and not fenced, so it may still serve the group',
         `wait for its fencing, or power it off and run muster fence confirm OTHER; without resources: ${choose}`,
       )
+    case 'no-authority':
+      return advice('this partition may not act yet', 'see muster status for the nodes that it waits for')
     default:
       return []
   }

@@ -51,8 +51,12 @@ import {
 } from '../../groups/cpg.ts'
 import { $hashes } from '../../hashes.ts'
 import {
+  type AwaitStability,
+  AwaitStabilityShape,
   type Deliver,
   DeliverShape,
+  type MessagesStable,
+  MessagesStableShape,
   type Multicast,
   MulticastShape,
   type Payload,
@@ -184,6 +188,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const RingFormed$ = maker<RingFormed>('kind', 'ring', 'along', 'members')
 const Carry$ = maker<Carry>('kind', 'ring', 'payload')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
+const MessagesStable$ = maker<MessagesStable>('kind', 'ring')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const CpgMcast$ = maker<CpgMcast>('kind', 'client', 'body', 'size')
@@ -400,6 +405,7 @@ function reactOfGroupPort(name: string): Reaction<GroupPortWork> {
     .with('start', () => () => {})
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Sequenced', () => (x, { body }) => onSequenced(x, body as Sequenced))
+    .with('AwaitStability', () => (x, { body }) => onAwaitStability(x, body as AwaitStability))
     .with('TooLate', () => onlyFor(
       'payload',
       ['ProcJoin', 'ProcLeave', 'GroupMcast', 'FilterMcast'],
@@ -418,6 +424,11 @@ function onMulticast(x: GroupPortWork, { payload }: Multicast): void {
 
 function onSequenced(x: GroupPortWork, { payload, from: from2 }: Sequenced): void {
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
+}
+
+/** The sequencer sends a message to all members of the ring at once. */
+function onAwaitStability(x: GroupPortWork, { ring }: AwaitStability): void {
+  x.emit(MessagesStable$({ kind: 'MessagesStable', ring }))
 }
 
 function onTooLate(x: GroupPortWork, { payload }: TooLate): void {
@@ -459,12 +470,12 @@ const settingsOfGroupPort: Settings<GroupPortConfig> = {
 }
 
 const sitesOfGroupPort: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 82, column: 25, text: 'late := append(late, payload)', field: 'late' },
-  /* 1 */ { kind: 'assign', file, line: 83, column: 29, text: 'late := append(late, payload)', field: 'late' },
-  /* 2 */ { kind: 'assign', file, line: 84, column: 33, text: 'late := append(late, payload)', field: 'late' },
-  /* 3 */ { kind: 'assign', file, line: 85, column: 28, text: 'late := append(late, payload)', field: 'late' },
-  /* 4 */ { kind: 'assign', file, line: 90, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 96, column: 5, text: 'late := []', field: 'late' },
+  /* 0 */ { kind: 'assign', file, line: 84, column: 25, text: 'late := append(late, payload)', field: 'late' },
+  /* 1 */ { kind: 'assign', file, line: 85, column: 29, text: 'late := append(late, payload)', field: 'late' },
+  /* 2 */ { kind: 'assign', file, line: 86, column: 33, text: 'late := append(late, payload)', field: 'late' },
+  /* 3 */ { kind: 'assign', file, line: 87, column: 28, text: 'late := append(late, payload)', field: 'late' },
+  /* 4 */ { kind: 'assign', file, line: 92, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'late := []', field: 'late' },
 ]
 
 const rulesOfGroupPort: Rules<GroupPortConfig, GroupPortState> = {
@@ -482,8 +493,8 @@ const rulesOfGroupPort: Rules<GroupPortConfig, GroupPortState> = {
  * for the old ring is resent after the new ring's synchronisation.
  */
 export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
-  hears: Multicast | SyncDone,
-  emits: Deliver | Transitional | Regular,
+  hears: Multicast | AwaitStability | SyncDone,
+  emits: Deliver | MessagesStable | Transitional | Regular,
   messages: Sequenced | TooLate | RingFormed | Carry,
 }> = {
   kind: 'machine',
@@ -495,9 +506,9 @@ export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   state: rulesOfGroupPort.state,
   timers: [],
   receives: [SequencedShape, TooLateShape, RingFormedShape],
-  hears: [MulticastShape, SyncDoneShape],
+  hears: [MulticastShape, AwaitStabilityShape, SyncDoneShape],
   sends: [CarryShape],
-  emits: [DeliverShape, TransitionalShape, RegularShape],
+  emits: [DeliverShape, MessagesStableShape, TransitionalShape, RegularShape],
   sites: sitesOfGroupPort,
   rules: rulesOfGroupPort,
   configure: (self, given) => configure(settingsOfGroupPort, self, given),
@@ -543,7 +554,7 @@ function reactOfGroupTalker(name: string): Reaction<GroupTalkerWork> {
 
 function onSpeak(x: GroupTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, within(state.said + 1, 0, 2, '106:5'))
+  state.said = x.wrote(0, within(state.said + 1, 0, 2, '108:5'))
   x.emit(CpgMcast$({ kind: 'CpgMcast', client: 1, body: state.said === 1 ? 'a' : 'b', size: 1 }))
 }
 
@@ -554,7 +565,7 @@ const settingsOfGroupTalker: Settings<GroupTalkerConfig> = {
 }
 
 const sitesOfGroupTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 106, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 108, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfGroupTalker: Rules<GroupTalkerConfig, GroupTalkerState> = {
@@ -673,7 +684,7 @@ function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver
     const seat = GroupClient$({ node, client: c })
     x.assert(9, 'member', has(keysOf(state.views), seat))
     x.assert(10, 'fromMember', (get(state.views, seat) ?? emptySet<Address>()).items.some(m => m.node === from2))
-    const said = ReceivedMessage$({ from: from2, body: itemAt(parts, 0, '161:52') })
+    const said = ReceivedMessage$({ from: from2, body: itemAt(parts, 0, '163:52') })
     const mine = get(state.heard, seat) ?? List.of<ReceivedMessage>()
     x.assert(11, 'once', !has(toSet(mine), said))
     x.assert(
@@ -705,21 +716,21 @@ const settingsOfGroups: Settings<GroupsConfig> = {
 }
 
 const sitesOfGroups: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 133, column: 22, text: 'no l in left: Address(node: l.node, pid: l.pid) in members' },
-  /* 1 */ { kind: 'assert', file, line: 134, column: 22, text: 'forall j in joined: Address(node: j.node, pid: j.pid) in members' },
-  /* 2 */ { kind: 'assign', file, line: 142, column: 17, text: 'heard[seat] := []', field: 'heard' },
-  /* 3 */ { kind: 'assert', file, line: 144, column: 29, text: 'before + came - went == members' },
-  /* 4 */ { kind: 'assert', file, line: 145, column: 27, text: 'not came meets before and went subset before' },
-  /* 5 */ { kind: 'assign', file, line: 148, column: 7, text: 'views[seat] := members', field: 'views' },
-  /* 6 */ { kind: 'if', file, line: 149, column: 10, text: 'own not in members' },
-  /* 7 */ { kind: 'assign', file, line: 149, column: 31, text: 'views := views - { seat }', field: 'views' },
-  /* 8 */ { kind: 'assign', file, line: 151, column: 9, text: 'old[Observation(seat: seat, node: j.node)] := get(heard, GroupClient(node: j.node, client: 1)) ?? []', field: 'old' },
-  /* 9 */ { kind: 'assert', file, line: 159, column: 22, text: 'seat in keys(views)' },
-  /* 10 */ { kind: 'assert', file, line: 160, column: 26, text: 'exists m in get(views, seat) ?? {}: m.node == from' },
-  /* 11 */ { kind: 'assert', file, line: 163, column: 20, text: 'said not in toSet(mine)' },
-  /* 12 */ { kind: 'assert', file, line: 166, column: 9, text: 'forall other, theirs in heard: said in toSet(theirs) implies no x in toSet(mine): x in toSet(theirs) and x not in toSet(before(theirs, said))' },
-  /* 13 */ { kind: 'assert', file, line: 171, column: 24, text: 'forall x in since: x.from == from and x in toSet(before(theirs, said)) implies x in toSet(mine)' },
-  /* 14 */ { kind: 'assign', file, line: 172, column: 7, text: 'heard[seat] := append(mine, said)', field: 'heard' },
+  /* 0 */ { kind: 'assert', file, line: 135, column: 22, text: 'no l in left: Address(node: l.node, pid: l.pid) in members' },
+  /* 1 */ { kind: 'assert', file, line: 136, column: 22, text: 'forall j in joined: Address(node: j.node, pid: j.pid) in members' },
+  /* 2 */ { kind: 'assign', file, line: 144, column: 17, text: 'heard[seat] := []', field: 'heard' },
+  /* 3 */ { kind: 'assert', file, line: 146, column: 29, text: 'before + came - went == members' },
+  /* 4 */ { kind: 'assert', file, line: 147, column: 27, text: 'not came meets before and went subset before' },
+  /* 5 */ { kind: 'assign', file, line: 150, column: 7, text: 'views[seat] := members', field: 'views' },
+  /* 6 */ { kind: 'if', file, line: 151, column: 10, text: 'own not in members' },
+  /* 7 */ { kind: 'assign', file, line: 151, column: 31, text: 'views := views - { seat }', field: 'views' },
+  /* 8 */ { kind: 'assign', file, line: 153, column: 9, text: 'old[Observation(seat: seat, node: j.node)] := get(heard, GroupClient(node: j.node, client: 1)) ?? []', field: 'old' },
+  /* 9 */ { kind: 'assert', file, line: 161, column: 22, text: 'seat in keys(views)' },
+  /* 10 */ { kind: 'assert', file, line: 162, column: 26, text: 'exists m in get(views, seat) ?? {}: m.node == from' },
+  /* 11 */ { kind: 'assert', file, line: 165, column: 20, text: 'said not in toSet(mine)' },
+  /* 12 */ { kind: 'assert', file, line: 168, column: 9, text: 'forall other, theirs in heard: said in toSet(theirs) implies no x in toSet(mine): x in toSet(theirs) and x not in toSet(before(theirs, said))' },
+  /* 13 */ { kind: 'assert', file, line: 173, column: 24, text: 'forall x in since: x.from == from and x in toSet(before(theirs, said)) implies x in toSet(mine)' },
+  /* 14 */ { kind: 'assign', file, line: 174, column: 7, text: 'heard[seat] := append(mine, said)', field: 'heard' },
 ]
 
 const rulesOfGroups: Rules<GroupsConfig, GroupsState> = {
@@ -805,7 +816,7 @@ function reactOfPlaces(name: string): Reaction<PlacesWork> {
 
 function onDeliver(x: PlacesWork, node: NodeId): void {
   const { state } = x
-  state.at = x.wrote(0, put(state.at, node, int((get(state.at, node) ?? 0) + 1, '182:36')))
+  state.at = x.wrote(0, put(state.at, node, int((get(state.at, node) ?? 0) + 1, '184:36')))
 }
 
 function onRegular(x: PlacesWork, node: NodeId): void {
@@ -820,8 +831,8 @@ const settingsOfPlaces: Settings<PlacesConfig> = {
 }
 
 const sitesOfPlaces: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 182, column: 24, text: 'at[node] := (get(at, node) ?? 0) + 1', field: 'at' },
-  /* 1 */ { kind: 'assign', file, line: 183, column: 24, text: 'at[node] := 0', field: 'at' },
+  /* 0 */ { kind: 'assign', file, line: 184, column: 24, text: 'at[node] := (get(at, node) ?? 0) + 1', field: 'at' },
+  /* 1 */ { kind: 'assign', file, line: 185, column: 24, text: 'at[node] := 0', field: 'at' },
 ]
 
 const rulesOfPlaces: Rules<PlacesConfig, PlacesState> = {

@@ -132,7 +132,7 @@ const RingFormed$ = maker<RingFormed>('kind', 'ring', 'along', 'members', 'quora
 const QuorumFound$ = maker<QuorumFound>('kind', 'ring', 'members', 'quorate')
 const QuorumTold$ = maker<QuorumTold>('kind', 'ring', 'quorate')
 const Carry$ = maker<Carry>('kind', 'message')
-const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group', 'stable')
 const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
@@ -440,7 +440,7 @@ function onFilterSend(x: PortWork, { message }: FilterSend): void {
 }
 
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
-  x.emit(FilterDeliver$({ kind: 'Heard', message, from: from2, group: '' }))
+  x.emit(FilterDeliver$({ kind: 'Heard', message, from: from2, group: '', stable: true }))
 }
 
 function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: RingFormed): void {

@@ -141,7 +141,7 @@ export const BackShape: RecordShape = { kind: 'record', name: 'Back', tag: true,
 const Hello$ = maker<Wire>('kind', 'ring', 'highest')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Greeting$ = maker<Greeting>('ring', 'highest')
-const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group', 'stable')
 const Group$ = maker<Wire>('kind', 'message')
 const Further$ = maker<Wire>('kind', 'group', 'message')
 const Ring$ = maker<Ring>('rep', 'seq')
@@ -228,10 +228,10 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
     }
   } else if (payload.kind === 'Group') {
     const { message } = payload
-    x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: '' }))
+    x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: '', stable: true }))
   } else {
     const { group, message: message2 } = payload
-    x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group }))
+    x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group, stable: true }))
   }
 }
 

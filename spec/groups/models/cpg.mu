@@ -1,7 +1,7 @@
 /// Process groups under partitions and merges. `Sync` and `Cpg` are the real machines, and a sequencer that provides extended virtual
 /// synchrony replaces the ring.
 
-use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
+use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Transitional, Regular, AwaitStability, MessagesStable
 use totem/sync: Sync
 use groups/cpg: Cpg, Client, Address, CpgJoin, CpgLeave, CpgMcast, CpgFinalize, CpgDeliver, CpgConfchg
 
@@ -77,6 +77,8 @@ machine GroupPort {
   }
   on Multicast(payload) { send Carry(ring: current, payload: payload) to config.sequencer }
   on Sequenced(payload, from) { emit Deliver(payload, from: from) }
+  /// The sequencer sends a message to all members of the ring at once.
+  on AwaitStability(ring) { emit MessagesStable(ring) }
   on TooLate(payload) {
     match payload {
       ProcJoin(_, _) => late := append(late, payload)

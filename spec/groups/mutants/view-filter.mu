@@ -1,5 +1,7 @@
 /// Faults that filters of this kind had or might have. Each is caught by the property that it names.
 
+use groups/models/unstable-messages: Viewed2Loses
+use groups/models/view-filter-fencing: Views3Fenced
 use groups/view-filter: ViewFilter
 use groups/views: Views
 use groups/models/view-filter: Views2Of3, Views3, Views3Crashes, Views2Survivors, Views3Leave, Views3Says, Views4,
@@ -175,4 +177,40 @@ mutant FencedForEver of ViewFilter on PairFences {
 mutant OpensInSilence of ViewFilter on Views3Opened {
   change `if members != {} { beginRing(group) }` to ``
   caught by ends
+}
+
+/// A message is delivered as soon as it is ordered, as up to 0.7.0.
+mutant DeliversUnstable of Views on Viewed2Loses {
+  change `arrivals == [] and not message is App(_, _)` to `arrivals == []`
+  caught by reachesSurvivors
+}
+
+/// The messages that wait when the ring ends are delivered, as in Totem's transitional configuration.
+mutant DeliversAtRingEnd of ViewFilter on Viewed2Loses {
+  change `if stable {` to `if true {`
+  caught by reachesSurvivors
+}
+
+/// A process continues without a message that the lost one has received.
+mutant DropsWithheld of ViewFilter on Viewed2Loses {
+  change `passToProcess(group, one.from, last.id, one.body)` to ``
+  caught by reachesSurvivors
+}
+
+/// A view does not wait for fencing, as up to 0.7.0.
+mutant ViewBeforeFencing of ViewFilter on Views3Fenced {
+  change `config.awaitsFencing and lost` to `false and lost`
+  caught by afterFencing
+}
+
+/// After the processes have restarted, the new lineage does not wait for the members of the old one.
+mutant ForgetsLostMembers of ViewFilter on Views3Fenced {
+  change `missing(filters[group].exchange) + coming.left` to `coming.left`
+  caught by afterFencing
+}
+
+/// Authority outlasts its ring.
+mutant KeepsAuthority of ViewFilter on Views3Fenced {
+  change `authorisedRing == Some(filterRing)` to `authorisedRing != None`
+  caught by withAuthority
 }

@@ -1,9 +1,14 @@
 /// The part of `Evs` that stores received multicasts, delivers them in order, and queues outgoing ones for the token.
 
-use totem/types: SequencedMessage, Send, SendTogether, Delivered, SyncDone
+use totem/types: SequencedMessage, Send, SendTogether, Delivered, SyncDone, AwaitStability, MessagesStable
 use totem/evs/messages: Mcast, HoldCancel
 
 part of Evs {
+  state in Operational {
+    /// The last message that the pending `AwaitStability` covers.
+    stableAt: int? = None
+  }
+
   on Mcast(of) in Operational {
     if of.ring != ring {
       proc := proc + { of.from }
@@ -62,6 +67,17 @@ part of Evs {
   routine deliverMessage(m: SequencedMessage) {
     when not m.body is Old(_) else "an encapsulated message of an old ring is not delivered"
     emit Delivered(of: m)
+  }
+
+  on AwaitStability(ring: asked) {
+    when phase == Operational and asked == ring else "that ring has ended"
+    stableAt := Some(delivered)
+    reportStability()
+  }
+  routine reportStability() {
+    when stableAt is Some(seq) and seq <= safeUpTo else "no request can be answered"
+    stableAt := None
+    emit MessagesStable(ring)
   }
 
   on Send(body, urgent: first) {

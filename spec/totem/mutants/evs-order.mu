@@ -1,6 +1,7 @@
 /// Ordering and recovery faults that Totem implementations once had. The hashes name corosync's commits.
 
 use totem/evs: Evs
+use totem/models/evs-stability: Stable2
 use totem/models/evs-order: OrderAfterSync, OrderCrash, OrderSplit
 use totem/models/evs-formed: Safe3Split
 
@@ -49,4 +50,10 @@ mutant StrandsLateMessage of Evs on OrderAfterSync {
   change `queue := queue + urgent` to ``
   change `urgent := []` to ``
   caught by noneStranded
+}
+
+/// A message counts as stable before the token has shown that all members have it.
+mutant StableOnDelivery of Evs on Stable2 {
+  change `stableAt is Some(seq) and seq <= safeUpTo` to `stableAt is Some(seq) and seq <= delivered`
+  caught by stableAtAll
 }

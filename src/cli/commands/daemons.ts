@@ -56,6 +56,7 @@ const runNode: Verb = daemon(
     (group: string, earlier: readonly string[] = []) => [...earlier, group],
   )
   .option('--view-nodes <ids>', 'nodes that take part in views, such as 1,2 (default: all)')
+  .option('--early-views', 'install a view before a lost member has been fenced')
   .option('--satellites <file>', 'a satellites file, in place of the satellites section of the corosync.conf')
   .addOption(promises('manual'))
   .option('--trace-secrets', 'with --trace: also record each CIB in clear, with its passwords')

@@ -291,15 +291,15 @@ function promisesOf({ promises }: NodeOptions): Promises {
 }
 
 function viewGroups(
-  { views: groups = [], viewNodes }: NodeOptions,
+  { views: groups = [], viewNodes, earlyViews: early = false }: NodeOptions,
   conf: CorosyncConf,
 ): ViewGroups | { readonly wrong: string } {
   const wrong = groups.map(group => groupNameError(group, longestViewGroup)).find(error => error !== undefined)
   if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
-  if (viewNodes === undefined) return { groups }
+  if (viewNodes === undefined) return { groups, early }
   const participants = viewNodes.split(',').map(Number)
   const unknownId = participants.find(id => !conf.nodes.some(node => node.id === id))
-  if (unknownId === undefined) return { groups, participants }
+  if (unknownId === undefined) return { groups, participants, early }
   return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 

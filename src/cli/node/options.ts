@@ -24,6 +24,7 @@ export interface NodeOptions {
   readonly views?: readonly string[]
   /** The node ids that take part in views, separated by commas; the default is all nodes. */
   readonly viewNodes?: string
+  readonly earlyViews?: boolean
   /** For a corosync.conf: the CIB to run. */
   readonly cib?: string
   /** For a booth.conf: the command that receives ticket changes. */

@@ -18,6 +18,8 @@ export interface ViewGroups {
   readonly groups: readonly string[]
   /** The participating nodes, if not all nodes of the ring participate. The list must be the same on each of them. */
   readonly participants?: readonly NodeId[]
+  /** A view does not wait for the fencing of a lost member. */
+  readonly early?: boolean
 }
 /** When a member of a new ring multicasts its votes: `Speaking` of `spec/votequorum/votequorum.mu`. */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
@@ -89,6 +91,7 @@ export function machineConfigs(
       participants,
       present: false,
       uniqueQuorum: !quorum.twoNode,
+      awaitsFencing: views?.early !== true,
     },
   }
 }
@@ -136,8 +139,10 @@ export function configureNode(
   provideServices()
   const contexts: Context<unknown>[] = []
   const refused: string[] = []
+  // Views and satellites wait for the authority that this machine reports.
+  const hasCib = stack.machines.some(machine => machine.name === 'Replicator')
   for (const machine of stack.machines) {
-    const given = configs[machine.name] ?? {}
+    const given: MachineConfig = { hasCib, ...configs[machine.name] }
     const known = machine.config.filter(field => given[field.name] !== undefined)
     const made = machine.configure(self, Object.fromEntries(known.map(field => [field.name, given[field.name]])))
     if ('refused' in made) refused.push(...made.refused)

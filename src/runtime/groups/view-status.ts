@@ -38,6 +38,8 @@ const phases: Readonly<Record<Filter['stage']['kind'], ViewStatus['phase']>> = {
   Halted: 'blocked',
 }
 
+const postponements = { ForFencing: 'unfenced', ForAuthority: 'no-authority' } as const
+
 /** The groups in which the node takes part at present, from the state of `ViewFilter`. The first group comes first. */
 export function viewStatuses(node: Node, state: NodeState): ViewStatus[] {
   const machine = state[indexOf(node, 'ViewFilter')] as unknown as
@@ -60,6 +62,7 @@ function statusOf(group: string, filter: Filter, self: NodeId, members: readonly
     group,
     phase: phases[stage.kind],
     ...(stage.kind === 'Halted' && { reason: reasons[stage.reason] ?? stage.reason }),
+    ...(filter.postponed && { phase: 'blocked', reason: postponements[filter.postponed] }),
     ...(superseded.includes(self) && { phase: 'blocked', reason: reasons.Superseded as string }),
     standing: lower(standing),
     ...(view && { view: { ...viewName(view.id), members: [...view.members].map(([node]) => node) } }),

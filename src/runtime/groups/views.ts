@@ -149,8 +149,10 @@ function eventOf(signal: Named): Json | undefined {
       const { view, body, node } = fields as { readonly view: ViewId; readonly body: string; readonly node: NodeId }
       return { event: 'message', view: viewName(view), node, body: Buffer.from(body, 'latin1').toString('base64') }
     }
-    case 'ViewDropped':
-      return { event: 'unsent', count: (fields as { readonly count: number }).count }
+    case 'ViewDropped': {
+      const { count, doubtful } = fields as { readonly count: number; readonly doubtful: number }
+      return { event: 'unsent', count, ...(doubtful > 0 && { doubtful }) }
+    }
     case 'ViewLeft':
       return { event: 'left' }
     default:
