@@ -1790,11 +1790,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:71:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:78:13')
   setHostState(
     x,
     h,
-    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:72:30'), theirs),
+    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:79:30'), theirs),
   )
   reconcileRoles(x, setOf<NodeId>([node]))
   finish(
@@ -1818,17 +1818,17 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
   if (!x.asked(399, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(399)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:85:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
-  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:88:28')))
+  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
       400,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:90:23'),
-          'spec/cluster/controller/satellites.mu:90:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:97:23'),
+          'spec/cluster/controller/satellites.mu:97:17',
         ),
       ) ===
         h,
@@ -2961,7 +2961,7 @@ function fenceRivals(x: ControllerWork): void {
         state.fencing,
         mapOf<NodeId, Request>(
           pairs(waiting).filter(([n, h]) => has(actions, h)).map(
-            ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, 'spec/cluster/controller/fencing.mu:82:49'))] as const
+            ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, 'spec/cluster/controller/fencing.mu:81:49'))] as const
           ),
         ),
       ),
@@ -2990,11 +2990,11 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
                 barredWithoutPlan(state.replica.cluster.cib, it)
             : it === null
                 ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-                : unmatched('spec/cluster/controller/fencing.mu:111:20'),
+                : unmatched('spec/cluster/controller/fencing.mu:110:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:118:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:117:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
@@ -3008,10 +3008,10 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(113, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(114, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:128:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:127:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
-  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:131:30')))
+  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:130:30')))
   if (x.asked(115, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
@@ -3036,17 +3036,7 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
 /** Tells the groups with views for which nodes they must wait. (spec/cluster/controller/fencing.mu) */
 function reportFencingDue(x: ControllerWork): void {
   const { state } = x
-  const cib = state.replica.cluster.cib
-  const unclean = setOf<NodeId>(
-    pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n, h]) => !isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/fencing.mu:154:85'))
-    ).map(([n, h]) => n),
-  )
-  x.emit(FencingDue$({
-    kind: 'FencingDue',
-    ring: state.ring,
-    nodes: size(unclean) !== 0 && optionsOf(cib).fencing ? unclean : emptySet<NodeId>(),
-  }))
+  x.emit(FencingDue$({ kind: 'FencingDue', ring: state.ring, nodes: without(awakeNodes(x), state.members) }))
 }
 
 /** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/fencing.mu) */
@@ -3056,10 +3046,10 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   if (!x.asked(
     118,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:160:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:155:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:162:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:157:13')
   finish(
     x,
     setOf<number>(
@@ -3088,7 +3078,7 @@ function reportFenced(x: ControllerWork): void {
     setHostState(
       x,
       h,
-      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:180:32')),
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:175:32')),
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
@@ -3406,8 +3396,8 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 }
 
 /**
- * A ring node is about to count as fenced. If it was a rival (see `cluster/planner/rivals`), the missing satellites may have followed
- * it. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
+ * A ring node is about to count as fenced. If it was a rival, the missing satellites get a new grace period. They may have followed a
+ * rival of release 0.7.0. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
  * (spec/cluster/controller/satellites.mu)
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
@@ -3417,12 +3407,12 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   // it was no rival
   if (!x.asked(
     155,
-    has(rivalsIn(cluster), node) &&
+    has(union(rivals(x), rivalsIn(cluster)), node) &&
       !isClean(
         itemAt(
           cluster.cib.nodes,
-          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:55:70'),
-          'spec/cluster/controller/satellites.mu:55:52',
+          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:81'),
+          'spec/cluster/controller/satellites.mu:61:63',
         ),
       ),
   )) return
@@ -3430,7 +3420,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     without(
       setOf<NodeId>(
         pairs(state.remotes).filter(
-          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:56:61'))
+          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:63:61'))
         ).map(([h, n]) => n),
       ),
       online(x),
@@ -3440,7 +3430,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   if (!x.asked(156, size(missing) !== 0)) return // no satellite waits for its fencing
   state.held = x.wrote(157, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(158, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
+  if (x.asked(158, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3451,7 +3441,7 @@ function commandSatellite(x: ControllerWork, host: number, directive: Directive)
   if (x.asked(159, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:65:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:72:54'),
       directive,
     }))
   }
@@ -4428,6 +4418,7 @@ function advance(x: ControllerWork): void {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
+  actions = withoutUnservedSatellites(x, actions)
   requestFencing(
     x,
     merge(
@@ -4436,7 +4427,7 @@ function advance(x: ControllerWork): void {
         pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
           ([n, h2]) => [
             n,
-            requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:137:47')),
+            requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:138:47')),
           ] as const
         ),
       ),
@@ -4461,7 +4452,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:154:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:155:71').begun
       ),
   )) {
     return next
@@ -4472,7 +4463,7 @@ function takeReady(x: ControllerWork): List<number> {
 /** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(298, isFull(x, h))) {
@@ -4490,20 +4481,20 @@ function admit(x: ControllerWork, id: number): void {
 /** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:172:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:174:54'))
   for (let turn = 0; x.asked(300, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:173:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:174:5')
     if (x.asked(
       301,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:41'),
-          'spec/cluster/controller/transition.mu:175:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:41'),
+          'spec/cluster/controller/transition.mu:176:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:63'))
     }
     rest = drop(rest, 1)
   }
@@ -4522,17 +4513,17 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
     if (x.asked(
       303,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:55')) !== taskNotify,
     )) {
       state.onlyNotified = x.wrote(304, false)
     }
     state.due = x.wrote(305, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       306,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:188:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:189:39')),
     )
     state.steps = x.wrote(307, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -4544,7 +4535,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(308, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:202:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:203:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -4564,7 +4555,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:214:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:215:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -4649,7 +4640,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:294:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:295:45').action
   if (x.asked(323, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
@@ -4674,13 +4665,13 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:309:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:310:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:311:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:312:59'))
         : false,
   )
   if (x.asked(327, hostOf(step) === null || unreachable)) {
@@ -4692,7 +4683,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:318:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:319:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(330, withBegun(state.index, id, step.deed))
@@ -4909,8 +4900,8 @@ function awakeNodes({ state }: ControllerReading): SortedSet<NodeId> {
     without(state.members, keysOf(cluster.hosts)),
     setOf<NodeId>(
       pairs(keepKeys(cluster.hosts, ringNodesOf(cluster))).filter(
-        ([n, h]) => isOnline(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:63:26')) ||
-          isUnaccountedFor(cluster.cib, itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:63:81'))
+        ([n, h]) => isOnline(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:62:26')) ||
+          isUnaccountedFor(cluster.cib, itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:62:81'))
       ).map(([n, h]) => n),
     ),
   )
@@ -4955,12 +4946,12 @@ function fencingTimeout(x: ControllerReading): number {
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:100:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:99:13').name,
     action,
     timeout: fencingTimeout(x),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:103:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:102:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4997,6 +4988,21 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
       ).map(([h, n]) => n),
     ),
   )
+}
+
+/**
+ * No parent serves satellites while the partition has rivals, so their silence proves nothing. Their grace period still ends, because
+ * transitions must resume even if a rival cannot be fenced. `RemoteRivalMinority` (cluster/models/remote-splits) checks this.
+ * (spec/cluster/controller/satellites.mu)
+ */
+function withoutUnservedSatellites(
+  x: ControllerReading,
+  actions: SortedMap<number, string>,
+): SortedMap<number, string> {
+  const { state } = x
+  return size(state.remotes) === 0 || size(rivals(x)) === 0
+    ? actions
+    : keepPairs(actions, (h, action) => !has(state.remotes, h) || action === 'on')
 }
 
 /**
@@ -5193,8 +5199,8 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:197:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:197:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:198:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:198:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -5344,27 +5350,27 @@ const sites: readonly Site[] = [
   /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
   /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
   /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 40, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 50, column: 8, text: 'requests == {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 50, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 78, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 80, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 127, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'not alive' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 138, column: 8, text: 'alive or over == {}' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 145, column: 8, text: 'node == self' },
-  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 176, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 183, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 187, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 191, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
+  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
   /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
   /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
   /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
@@ -5395,12 +5401,12 @@ const sites: readonly Site[] = [
   /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
   /* 160 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
   /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
@@ -5537,45 +5543,45 @@ const sites: readonly Site[] = [
   /* 293 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
   /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
   /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 5, text: 'due := {}', field: 'due' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 154, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 298 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 165, column: 21, text: 'isFull(h)' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 173, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 308 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 202, column: 11, text: 'unblockedLasting() != {}' },
-  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'planned == None' },
-  /* 310 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 244, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'plan.begins' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 276, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'job.task == taskStart' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'h in remotes' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'route != None' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'Some(h) == place()' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 334 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 298 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 308 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
+  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
+  /* 310 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'h in remotes' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 302, column: 8, text: 'route != None' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'Some(h) == place()' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 315, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 334 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
   /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
@@ -5621,8 +5627,8 @@ const sites: readonly Site[] = [
   /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
   /* 378 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
   /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 173, column: 8, text: 'done and action != "on"' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 173, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
+  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 383 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 384 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
@@ -5639,14 +5645,14 @@ const sites: readonly Site[] = [
   /* 395 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
   /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
   /* 397 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
+  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
   /* 406 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
   /* 407 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
   /* 408 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },

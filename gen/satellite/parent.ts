@@ -167,14 +167,20 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
+import {
+  type AuthorityChanged,
+  AuthorityChangedShape,
+  type QuorumChanged,
+  QuorumChangedShape,
+} from '../votequorum/messages.ts'
 
 /**
  * The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
  *
  * The parents form a replicated state machine. They apply the same messages (`ParentMessage`, in `satellite/messages`) in the ring's
  * total order, so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent
- * neither claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
+ * neither claims nor serves satellites. With a CIB, its partition also needs authority, and "quorum" includes that below.
+ * The messages between a parent and a satellite are in `satellite/satellite`.
  *
  * Vocabulary:
  *
@@ -235,7 +241,6 @@ const Directory$ = maker<Directory>('byNode', 'byGroup')
 const NoParent$ = maker<Ownership>('kind')
 const Retry$ = maker<ParentMessage>('kind', 'satellites', 'thorough')
 const ParentMulticast$ = maker<ParentMulticast>('kind', 'word')
-const ParentQuorum$ = maker<ParentMessage>('kind', 'quorate')
 const Claimed$ = maker<Ownership>('kind', 'parent', 'bond')
 const Orphaned$ = maker<Orphaned>('kind', 'satellite')
 const SatelliteLeft$ = maker<SatelliteLeft>('kind', 'satellite')
@@ -266,6 +271,7 @@ const Adopted$ = maker<Adopted>('kind', 'satellite', 'parent')
 const ProcLeave$ = maker<Payload>('kind', 'group', 'pid', 'reason')
 const SyncReport$ = maker<SyncReport>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
 const SyncSummary$ = maker<ParentMessage>('kind', 'ring', 'round', 'stance')
+const ParentQuorum$ = maker<ParentMessage>('kind', 'quorate')
 const SatelliteTable$ = maker<SatelliteTable>('known', 'prefers', 'drained')
 const TablePart$ = maker<ParentMessage>('kind', 'ring', 'round', 'part', 'complete')
 const Installed$ = maker<LogEvent>('kind', 'ring', 'members', 'directory')
@@ -306,6 +312,10 @@ export interface ParentConfig {
    * log.
    */
   readonly mark: number
+  /**
+   * Whether the node has a CIB. It then serves satellites only while its partition may act (see `cluster/authority`).
+   */
+  readonly hasCib: boolean
 }
 
 export interface ParentState {
@@ -342,6 +352,10 @@ export interface ParentState {
    * The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
    */
   readonly quorate: boolean
+  /** With a CIB: `AuthorityChanged` has not granted this ring the right to act, or has withdrawn it. */
+  readonly lacksAuthority: boolean
+  /** This parent's first report on the ring waits for that right. */
+  readonly reportWaits: boolean
   /** So many votes are a quorum, or leave the others without one. */
   readonly blockingVotes: number
   /** Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began. */
@@ -461,6 +475,8 @@ function fresh({ config, self }: ParentGiven): ParentState {
     straggling: false,
     lead: 0,
     quorate: false,
+    lacksAuthority: false,
+    reportWaits: false,
     blockingVotes: 1,
     round: 0,
     offered: null,
@@ -517,6 +533,8 @@ function copy(state: ParentState): Open<ParentState> {
     straggling: state.straggling,
     lead: state.lead,
     quorate: state.quorate,
+    lacksAuthority: state.lacksAuthority,
+    reportWaits: state.reportWaits,
     blockingVotes: state.blockingVotes,
     round: state.round,
     offered: state.offered,
@@ -621,6 +639,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('AuthorityChanged', () => (x, { body }) => onAuthorityChanged(x, body as AuthorityChanged))
     .with('grace', () => match<ParentPhase, Reaction<ParentWork>>(phase)
       .with('Idle', () => x => onGrace(x))
       .with('Waiting', 'Acting', () => ignoring('a state exchange has begun since'))
@@ -664,7 +683,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
  */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(163, emptySet<NodeId>())
+  state.pending = x.wrote(167, emptySet<NodeId>())
   claimBatch(x)
 }
 
@@ -689,16 +708,16 @@ function onRetryTimer(x: ParentWork): void {
       'spec/satellite/parent/ownership.mu:181:27',
     ),
   )
-  state.found = x.wrote(164, 0)
-  if (!x.asked(165, size(absent) > 0)) return x.refuse(165) // no satellite is absent
+  state.found = x.wrote(168, 0)
+  if (!x.asked(169, size(absent) > 0)) return x.refuse(169) // no satellite is absent
   x.arm(retryTimer, 5000)
   // no parent has free capacity
-  if (!x.asked(166, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(166)
+  if (!x.asked(170, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(170)
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
   state.cursor = x.wrote(
-    167,
+    171,
     size(ahead) > most
       ? itemAt(
           ahead,
@@ -707,9 +726,9 @@ function onRetryTimer(x: ParentWork): void {
         )
       : null,
   )
-  if (x.asked(168, size(absent) > config.retries && state.cursor === null)) {
+  if (x.asked(172, size(absent) > config.retries && state.cursor === null)) {
     state.sweep = x.wrote(
-      169,
+      173,
       mod(
         int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:188:69'),
         4,
@@ -729,54 +748,65 @@ function onRetryTimer(x: ParentWork): void {
  */
 function onTransitional(x: ParentWork, { members: survivors }: Transitional): void {
   const { state } = x
-  state.alike = x.wrote(170, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
-  state.part = x.wrote(171, first(state.alike))
-  state.ending = x.wrote(172, true)
+  state.alike = x.wrote(174, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
+  state.part = x.wrote(175, first(state.alike))
+  state.ending = x.wrote(176, true)
 }
 
 /** spec/satellite/parent/sync.mu */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
-  state.straggling = x.wrote(173, now)
+  state.straggling = x.wrote(177, now)
 }
 
 /** A new ring is installed, and the state exchange begins. (spec/satellite/parent/sync.mu) */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
-  const { state } = x
-  state.ring = x.wrote(174, installed)
-  state.members = x.wrote(175, all)
-  state.index = x.wrote(176, unsynchronised)
-  state.ending = x.wrote(177, false)
-  state.listed = x.wrote(178, emptyMap<NodeId, SortedSet<GroupPid>>())
+  const { config, state } = x
+  state.ring = x.wrote(178, installed)
+  state.members = x.wrote(179, all)
+  state.index = x.wrote(180, unsynchronised)
+  state.ending = x.wrote(181, false)
+  state.listed = x.wrote(182, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.lacksAuthority = x.wrote(183, config.hasCib)
   beginSync(x)
 }
 
 /**
- * The report follows the synchronisation of services, so that votequorum has decided for this ring.
+ * The report follows the synchronisation of services, so that votequorum has decided for this ring. A quorate parent also waits for
+ * authority. It keeps its sessions meanwhile, whereas a report without quorum would end them on every new ring.
  * (spec/satellite/parent/sync.mu)
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(179, same(done2, state.ring))) return x.refuse(179) // the message belongs to an earlier ring
-  state.round = x.wrote(180, 0)
-  sendReport(x)
+  if (!x.asked(184, same(done2, state.ring))) return x.refuse(184) // the message belongs to an earlier ring
+  state.round = x.wrote(185, 0)
+  state.reportWaits = x.wrote(186, true)
+  reportWhenDecided(x)
 }
 
 /** spec/satellite/parent/sync.mu */
 function onQuorumChanged(x: ParentWork, { quorate: now, quorum: needed, expected }: QuorumChanged): void {
   const { state } = x
   state.blockingVotes = x.wrote(
-    181,
+    187,
     Math.min(
       needed,
-      int(int(expected - needed, 'spec/satellite/parent/sync.mu:74:34') + 1, 'spec/satellite/parent/sync.mu:74:34'),
+      int(int(expected - needed, 'spec/satellite/parent/sync.mu:84:34') + 1, 'spec/satellite/parent/sync.mu:84:34'),
     ),
   )
-  if (!x.asked(182, now !== state.quorate)) return x.refuse(182) // the quorum state is unchanged
-  state.quorate = x.wrote(183, now)
-  if (x.asked(184, state.offered !== null)) {
-    x.emit(ParentMulticast$({ kind: 'Tell', word: ParentQuorum$({ kind: 'HasQuorum', quorate: now }) }))
-  }
+  const before2 = mayServe(x)
+  state.quorate = x.wrote(188, now)
+  reviewService(x, before2)
+}
+
+/** spec/satellite/parent/sync.mu */
+function onAuthorityChanged(x: ParentWork, { ring: its, mayAct }: AuthorityChanged): void {
+  const { config, state } = x
+  // quorum alone decides, or the ring has ended
+  if (!x.asked(189, config.hasCib && same(its, state.ring))) return x.refuse(189)
+  const before2 = mayServe(x)
+  state.lacksAuthority = x.wrote(190, !mayAct)
+  reviewService(x, before2)
 }
 
 /**
@@ -789,7 +819,7 @@ function onGrace(x: ParentWork): void {
     reconcileProcesses(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    185,
+    191,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   recordGap(x)
@@ -798,36 +828,36 @@ function onGrace(x: ParentWork): void {
 /** Collects the reports and the table of the state exchange. */
 function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
-  if (!x.asked(186, !uneven(x))) return x.refuse(186) // the message belongs to an earlier ring
-  state.index = x.wrote(187, int(state.index + 1, '218:14'))
+  if (!x.asked(192, !uneven(x))) return x.refuse(192) // the message belongs to an earlier ring
+  state.index = x.wrote(193, int(state.index + 1, '225:14'))
   if (content.kind === 'Brings') {
     const { ring: theirs, round: since, stance: summary } = content
     // the report belongs to an earlier round, or is not needed
-    if (!x.asked(188, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(188)
-    if (x.asked(189, size(state.reports) === 0)) {
+    if (!x.asked(194, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(194)
+    if (x.asked(195, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        190,
+        196,
         size(summary.parents) === 0 ? state.members : intersect(state.members, summary.parents),
       )
     }
-    state.reports = x.wrote(191, put(state.reports, from2, summary))
+    state.reports = x.wrote(197, put(state.reports, from2, summary))
     compareReports(x)
   } else if (content.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = content
     // the message belongs to an earlier round
     if (!x.asked(
-      192,
+      198,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(192)
+    )) return x.refuse(198)
     state.incoming = x.wrote(
-      193,
+      199,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(194, complete)) {
-      finishSync(x, valueAt(state.reports, from2, '232:34'), state.incoming)
+    if (x.asked(200, complete)) {
+      finishSync(x, valueAt(state.reports, from2, '239:34'), state.incoming)
     }
   } else if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
@@ -840,12 +870,12 @@ function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }:
 /** Without quorum, only the messages that can restart the state exchange are applied. */
 function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
-  if (!x.asked(195, !uneven(x))) return x.refuse(195) // the message belongs to an earlier ring
-  state.index = x.wrote(196, int(state.index + 1, '242:14'))
+  if (!x.asked(201, !uneven(x))) return x.refuse(201) // the message belongs to an earlier ring
+  state.index = x.wrote(202, int(state.index + 1, '249:14'))
   if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
     updateQuorum(x, from2, now)
-    if (x.asked(197, quorum(x))) {
+    if (x.asked(203, quorum(x))) {
       restartSync(x)
     }
   } else if (content.kind === 'Regroup') {
@@ -858,9 +888,9 @@ function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: Pa
 /** The replicated state machine: every parent applies each message at the same sequence number. */
 function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { self, state } = x
-  if (!x.asked(198, !uneven(x))) return x.refuse(198) // the message belongs to an earlier ring
-  state.index = x.wrote(199, int(state.index + 1, '257:14'))
-  state.at = x.wrote(200, here(x))
+  if (!x.asked(204, !uneven(x))) return x.refuse(204) // the message belongs to an earlier ring
+  state.index = x.wrote(205, int(state.index + 1, '264:14'))
+  state.at = x.wrote(206, here(x))
   matched: {
     if (content.kind === 'Says') {
       const { satellite: s, life: incarnation, saying: numbered } = content
@@ -876,24 +906,24 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Binds') {
       const { satellite: s3, bond: epoch, arrival: handshake } = content
-      if (x.asked(201, same(ownerOf(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
+      if (x.asked(207, same(ownerOf(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
         applyBind(x, s3, from2, epoch, handshake)
         break matched
       }
     }
     if (content.kind === 'Unbind') {
       const { satellite: s4, bond: epoch2 } = content
-      if (x.asked(202, isOwner(x, from2, s4, epoch2))) {
-        if (x.asked(203, ownerOf(x, s4).kind === 'Held')) {
+      if (x.asked(208, isOwner(x, from2, s4, epoch2))) {
+        if (x.asked(209, ownerOf(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          204,
+          210,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '270:9'), {
-              tried: union(valueAt(state.known, s4, '270:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '277:9'), {
+              tried: union(valueAt(state.known, s4, '277:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -904,11 +934,11 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Parts') {
       const { satellite: s5, bond: epoch3 } = content
-      if (x.asked(205, isOwner(x, from2, s5, epoch3))) {
+      if (x.asked(211, isOwner(x, from2, s5, epoch3))) {
         unassign(x, s5)
         state.known = x.wrote(
-          206,
-          put(state.known, s5, alter(valueAt(state.known, s5, '276:21'), { tried: state.members, gone: true })),
+          212,
+          put(state.known, s5, alter(valueAt(state.known, s5, '283:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -917,7 +947,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Overtakes') {
       const { satellite: s6, bond: epoch4, reached } = content
-      if (x.asked(207, isOwner(x, from2, s6, epoch4) && state.part === null)) {
+      if (x.asked(213, isOwner(x, from2, s6, epoch4) && state.part === null)) {
         raiseRingOffset(x, s6, reached)
         break matched
       }
@@ -934,7 +964,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       for (const [s8, parents] of pairs(theirs)) {
         addSatellite(x, s8, parents)
       }
-      if (x.asked(208, from2 === self)) {
+      if (x.asked(214, from2 === self)) {
         correctAnnouncement(x, setOf<NodeId>(theirs.keys.filter(s9 => get(state.configured, s9) === null)))
       }
       break matched
@@ -944,7 +974,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       for (const s10 of satellites3.items) {
         removeSatellite(x, s10)
       }
-      if (x.asked(209, from2 === self)) {
+      if (x.asked(215, from2 === self)) {
         correctAnnouncement(x, only(satellites3, s11 => get(state.configured, s11) !== null))
       }
       break matched
@@ -957,7 +987,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     if (content.kind === 'HasQuorum') {
       const { quorate: now } = content
       updateQuorum(x, from2, now)
-      if (x.asked(210, !quorum(x))) {
+      if (x.asked(216, !quorum(x))) {
         enterIdle(x)
       }
       break matched
@@ -971,7 +1001,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       break matched
     }
   }
-  if (x.asked(211, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
+  if (x.asked(217, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
     claimBatch(x)
   }
 }
@@ -983,15 +1013,15 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(212, has(state.members, from2))) return x.refuse(212)
+  if (!x.asked(218, has(state.members, from2))) return x.refuse(218)
   trackProcesses(x, payload, from2)
-  if (!x.asked(213, isRelayed(payload))) return x.refuse(213) // the payload is not relayed to satellites
-  if (x.asked(214, uneven(x))) {
+  if (!x.asked(219, isRelayed(payload))) return x.refuse(219) // the payload is not relayed to satellites
+  if (x.asked(220, uneven(x))) {
     skipPartialDelivery(x, payload, from2)
     return
   }
-  state.index = x.wrote(215, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:69:14'))
-  if (!x.asked(216, reachesSatellite(x, payload, from2))) return x.refuse(216) // no satellite is a recipient
+  state.index = x.wrote(221, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:69:14'))
+  if (!x.asked(222, reachesSatellite(x, payload, from2))) return x.refuse(222) // no satellite is a recipient
   appendEntry(
     x,
     Entry$({
@@ -1012,12 +1042,12 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(217, has(state.members, from2))) return x.refuse(217)
+  if (!x.asked(223, has(state.members, from2))) return x.refuse(223)
   trackProcesses(x, payload, from2)
-  if (!x.asked(218, isRelayed(payload))) return x.refuse(218) // the payload is not relayed to satellites
+  if (!x.asked(224, isRelayed(payload))) return x.refuse(224) // the payload is not relayed to satellites
   const recipients = audience(x, payload, from2)
-  if (!x.asked(219, !subset(recipients, state.members))) return x.refuse(219) // no satellite is a recipient
-  if (x.asked(220, uneven(x))) {
+  if (!x.asked(225, !subset(recipients, state.members))) return x.refuse(225) // no satellite is a recipient
+  if (x.asked(226, uneven(x))) {
     skipPartialDelivery(x, payload, from2)
   } else {
     logAndForward(
@@ -1032,13 +1062,13 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(221, has(state.members, from2))) return x.refuse(221)
+  if (!x.asked(227, has(state.members, from2))) return x.refuse(227)
   trackProcesses(x, payload, from2)
-  if (!x.asked(222, isRelayed(payload))) return x.refuse(222) // the payload is not relayed to satellites
-  if (x.asked(223, !uneven(x))) {
-    state.index = x.wrote(224, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:97:32'))
+  if (!x.asked(228, isRelayed(payload))) return x.refuse(228) // the payload is not relayed to satellites
+  if (x.asked(229, !uneven(x))) {
+    state.index = x.wrote(230, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:97:32'))
   }
-  if (!x.asked(225, reachesSatellite(x, payload, from2))) return x.refuse(225) // no satellite is a recipient
+  if (!x.asked(231, reachesSatellite(x, payload, from2))) return x.refuse(231) // no satellite is a recipient
   recordGap(x)
 }
 
@@ -1048,9 +1078,9 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(226, service === 2)) return x.refuse(226) // another service is synchronising
+  if (!x.asked(232, service === 2)) return x.refuse(232) // another service is synchronising
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(227, size(k.own) !== 0)) {
+    if (x.asked(233, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
@@ -1062,10 +1092,10 @@ function onTurn(x: ParentWork, { service }: Turn): void {
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(228, service === 2)) return x.refuse(228) // another service has synchronised
+  if (!x.asked(234, service === 2)) return x.refuse(234) // another service has synchronised
   const ringNodes = union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed))
   for (const n of ringNodes.items) {
-    state.directory = x.wrote(229, withProcesses(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(235, withProcesses(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
@@ -1084,7 +1114,7 @@ function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: Satellites
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   updateConfigured(x, satellites)
-  if (x.asked(230, !same(state.offered, config.parents))) {
+  if (x.asked(236, !same(state.offered, config.parents))) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
@@ -1092,7 +1122,7 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
 /** spec/satellite/parent/commands.mu */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(231, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(237, union(state.requests, setOf<number>([request])))
   x.emit(ParentMulticast$({ kind: 'Tell', word: ParentCommand$({ kind: 'Steers', request, steering: command }) }))
 }
 
@@ -1120,9 +1150,9 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
 function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
-  if (!x.asked(232, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(232)
+  if (!x.asked(238, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(238)
   state.sessions = x.wrote(
-    233,
+    239,
     put(
       state.sessions,
       peer,
@@ -1140,17 +1170,17 @@ function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: Nod
 function onSentEarlier(x: ParentWork, { upTo }: SentEarlier, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
-  if (!x.asked(234, get(state.sessions, peer) !== null)) return x.refuse(234)
+  if (!x.asked(240, get(state.sessions, peer) !== null)) return x.refuse(240)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(235, session.debt !== null)) return x.refuse(235) // no handshake with the satellite is in progress
+    if (!x.asked(241, session.debt !== null)) return x.refuse(241) // no handshake with the satellite is in progress
     const outbox = session.debt
     if (outbox !== null) {
       const k = get(state.known, peer) ?? newEntry()
       // the table counts the satellite's messages
-      if (!x.asked(236, !same(k.born, outbox.born) || outbox.settled > k.told)) return x.refuse(236)
+      if (!x.asked(242, !same(k.born, outbox.born) || outbox.settled > k.told)) return x.refuse(242)
       state.sessions = x.wrote(
-        237,
+        243,
         put(
           state.sessions,
           peer,
@@ -1174,15 +1204,15 @@ function onWelcome(
 ): void {
   const { state } = x
   // the message belongs to an earlier session
-  if (!x.asked(238, get(state.sessions, peer) !== null)) return x.refuse(238)
+  if (!x.asked(244, get(state.sessions, peer) !== null)) return x.refuse(244)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(239, same(session.bond, epoch))) return x.refuse(239) // the message belongs to an earlier session
-    if (!x.asked(240, session.debt !== null)) return x.refuse(240) // the satellite has not reported its outbox
+    if (!x.asked(245, same(session.bond, epoch))) return x.refuse(245) // the message belongs to an earlier session
+    if (!x.asked(246, session.debt !== null)) return x.refuse(246) // the satellite has not reported its outbox
     const outbox = session.debt
     if (outbox !== null) {
       state.sessions = x.wrote(
-        241,
+        247,
         put(state.sessions, peer, alter(session, { life: incarnation, last: last2, debt: null })),
       )
       const handshake = Handshake$({ life: incarnation, own: processes, resumes: last2 !== null, debt: outbox })
@@ -1197,13 +1227,13 @@ function onWelcome(
 /** spec/satellite/parent/sessions.mu */
 function onUpstream(x: ParentWork, { saying: numbered }: Upstream, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(242, isRelayed(numbered.payload))) return x.refuse(242) // satellites may not send this payload
+  if (!x.asked(248, isRelayed(numbered.payload))) return x.refuse(248) // satellites may not send this payload
   // the satellite has no session, or has not reported its incarnation
-  if (!x.asked(243, get(state.sessions, peer) !== null)) return x.refuse(243)
+  if (!x.asked(249, get(state.sessions, peer) !== null)) return x.refuse(249)
   const session = get(state.sessions, peer)
   if (session !== null) {
     // the satellite has no session, or has not reported its incarnation
-    if (!x.asked(244, session.life > 0)) return x.refuse(244)
+    if (!x.asked(250, session.life > 0)) return x.refuse(250)
     x.emit(ParentMulticast$({
       kind: 'Tell',
       word: SatelliteMulticast$({ kind: 'Says', satellite: peer, life: session.life, saying: numbered }),
@@ -1230,10 +1260,10 @@ function onSessionRefused(x: ParentWork, { bond: epoch }: SessionRefused, peer: 
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
-    245,
+    251,
     get(state.sessions, peer) === null ||
       same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:52:41').bond, epoch),
-  )) return x.refuse(245)
+  )) return x.refuse(251)
   x.send(Release$({ kind: 'Release' }), peer)
   reportSessionLost(x, peer)
 }
@@ -1248,10 +1278,10 @@ function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer:
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
-    246,
+    252,
     get(state.sessions, peer) !== null &&
       same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:60:45').bond, epoch),
-  )) return x.refuse(246)
+  )) return x.refuse(252)
   x.emit(ParentMulticast$({
     kind: 'Tell',
     word: EpochRejected$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }),
@@ -1573,23 +1603,32 @@ function beginSync(x: ParentWork): void {
   state.came = x.wrote(39, precedes(latest(x), state.lapsed ?? latest(x)) ? state.lapsed ?? state.at : latest(x))
   state.round = x.wrote(40, state.index)
   state.offered = x.wrote(41, null)
-  state.reports = x.wrote(42, emptyMap<NodeId, SyncReport>())
-  state.awaited = x.wrote(43, emptySet<NodeId>())
-  state.source = x.wrote(44, null)
-  state.incoming = x.wrote(45, emptyTable)
+  state.reportWaits = x.wrote(42, false)
+  state.reports = x.wrote(43, emptyMap<NodeId, SyncReport>())
+  state.awaited = x.wrote(44, emptySet<NodeId>())
+  state.source = x.wrote(45, null)
+  state.incoming = x.wrote(46, emptyTable)
   x.cancel(retryTimer)
   x.cancel(stalled)
   x.cancel(grace)
   abandonRequests(x)
 }
 
+/** spec/satellite/parent/sync.mu */
+function reportWhenDecided(x: ParentWork): void {
+  const { state } = x
+  if (!x.asked(47, state.reportWaits && !(state.quorate && state.lacksAuthority))) return // no report is due
+  state.reportWaits = x.wrote(48, false)
+  sendReport(x)
+}
+
 /** Multicasts the summary of this parent's state. (spec/satellite/parent/sync.mu) */
 function sendReport(x: ParentWork): void {
   const { config, self, state } = x
-  state.offered = x.wrote(46, config.parents)
+  state.offered = x.wrote(49, config.parents)
   const most = get(config.parents, self) ?? (size(config.parents) === 0 ? unlimited : 0)
   const summary = SyncReport$({
-    quorate: state.quorate,
+    quorate: mayServe(x),
     at: state.at,
     intact: state.intact,
     heard: state.came,
@@ -1604,6 +1643,15 @@ function sendReport(x: ParentWork): void {
   }))
 }
 
+/** spec/satellite/parent/sync.mu */
+function reviewService(x: ParentWork, before2: boolean): void {
+  const { state } = x
+  if (x.asked(50, state.offered !== null && mayServe(x) !== before2)) {
+    x.emit(ParentMulticast$({ kind: 'Tell', word: ParentQuorum$({ kind: 'HasQuorum', quorate: mayServe(x) }) }))
+  }
+  reportWhenDecided(x)
+}
+
 /**
  * Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
  * table. (spec/satellite/parent/sync.mu)
@@ -1611,29 +1659,29 @@ function sendReport(x: ParentWork): void {
 function compareReports(x: ParentWork): void {
   const { self, state } = x
   // some reports are still missing
-  if (!x.asked(47, size(state.reports) !== 0 && subset(state.awaited, keysOf(state.reports)))) return
+  if (!x.asked(51, size(state.reports) !== 0 && subset(state.awaited, keysOf(state.reports)))) return
   const best = mostRecentParent(state.reports)
   if (x.asked(
-    48,
+    52,
     subset(state.members, keysOf(state.reports)) &&
       state.reports.values.every(
-        one => one.intact && same(one.at, valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:85:92').at)
+        one => one.intact && same(one.at, valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:107:92').at)
       ),
   )) {
     finishSync(
       x,
-      valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:86:18'),
+      valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:108:18'),
       SatelliteTable$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
-    state.source = x.wrote(49, best)
-    if (!x.asked(50, best === self)) return // another parent has the latest state
+    state.source = x.wrote(53, best)
+    if (!x.asked(54, best === self)) return // another parent has the latest state
     const table = hasWholeHistory(x) ? state.known : mapValues(state.known, k => k.born === null ? k : newEntry())
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = SatelliteTable$({
-        known: keepKeys(table, itemAt(parts, i, 'spec/satellite/parent/sync.mu:95:50')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:95:79')),
+        known: keepKeys(table, itemAt(parts, i, 'spec/satellite/parent/sync.mu:117:50')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:117:79')),
         drained: state.drained,
       })
       x.emit(ParentMulticast$({
@@ -1643,7 +1691,7 @@ function compareReports(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, 'spec/satellite/parent/sync.mu:96:82') === size(parts),
+          complete: int(i + 1, 'spec/satellite/parent/sync.mu:118:82') === size(parts),
         }),
       }))
     }
@@ -1656,54 +1704,54 @@ function compareReports(x: ParentWork): void {
  */
 function finishSync(x: ParentWork, best: SyncReport, all: SatelliteTable): void {
   const { state } = x
-  if (x.asked(51, state.index < 0)) {
-    state.index = x.wrote(52, 0)
+  if (x.asked(55, state.index < 0)) {
+    state.index = x.wrote(56, 0)
   }
-  if (x.asked(53, !state.ending)) {
-    state.alike = x.wrote(54, emptySet<NodeId>())
-    state.part = x.wrote(55, null)
+  if (x.asked(57, !state.ending)) {
+    state.alike = x.wrote(58, emptySet<NodeId>())
+    state.part = x.wrote(59, null)
   }
-  if (x.asked(56, quorum(x))) {
+  if (x.asked(60, quorum(x))) {
     state.lead = x.wrote(
-      57,
+      61,
       max(
         union(setOf<number>(state.reports.values.map(summary => summary.lead)), setOf<number>([state.lead])),
-        'spec/satellite/parent/sync.mu:120:21',
+        'spec/satellite/parent/sync.mu:142:21',
       ),
     )
   }
   const forgets = pairs(keepKeys(state.known, keysOf(all.known))).some(
-    ([s, k]) => k.born !== null && valueAt(all.known, s, 'spec/satellite/parent/sync.mu:123:84').born === null
+    ([s, k]) => k.born !== null && valueAt(all.known, s, 'spec/satellite/parent/sync.mu:145:84').born === null
   )
   if (x.asked(
-    58,
+    62,
     forgets ||
       !same(best.at, state.at) ||
       !same(best.heard, state.came) ||
       state.reports.values.some(other => hasUnseenEvents(other, best)),
   )) {
     clearLog(x)
-    state.dropped = x.wrote(59, here(x))
+    state.dropped = x.wrote(63, here(x))
   }
   for (const s2 of union(keysOf(state.known), keysOf(all.known)).items) {
     const ours = get(state.known, s2) ?? newEntry()
     const theirs = get(all.known, s2) ?? newEntry()
-    if (x.asked(60, theirs.told > ours.told || !same(theirs.born, ours.born))) {
+    if (x.asked(64, theirs.told > ours.told || !same(theirs.born, ours.born))) {
       rejoinLocally(x, s2, theirs.own)
     } else {
       reconcileProcesses(x, s2, theirs.own)
     }
   }
   state.known = x.wrote(
-    61,
+    65,
     mapValues(
       all.known,
       (k2, s3) => alter(k2, { whose: ownerAfterSync(x, s3, k2.whose), tried: k2.gone ? k2.tried : emptySet<NodeId>() }),
     ),
   )
-  state.prefers = x.wrote(62, all.prefers)
-  state.drained = x.wrote(63, intersect(all.drained, state.members))
-  if (x.asked(64, quorum(x))) {
+  state.prefers = x.wrote(66, all.prefers)
+  state.drained = x.wrote(67, intersect(all.drained, state.members))
+  if (x.asked(68, quorum(x))) {
     enterActing(x, all.known)
   } else {
     enterIdle(x)
@@ -1713,13 +1761,13 @@ function finishSync(x: ParentWork, best: SyncReport, all: SatelliteTable): void 
 /** Records a change of quorum in the sender's report. (spec/satellite/parent/sync.mu) */
 function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
-  if (!x.asked(65, has(keysOf(state.reports), from2))) return // the message belongs to an earlier round
+  if (!x.asked(69, has(keysOf(state.reports), from2))) return // the message belongs to an earlier round
   state.reports = x.wrote(
-    66,
+    70,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:168:5'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:190:5'), { quorate: now }),
     ),
   )
 }
@@ -1730,30 +1778,30 @@ function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
  */
 function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>): void {
   const { self, state } = x
-  x.become(67, 'Acting')
+  x.become(71, 'Acting')
   const since = drop(state.news, countUpTo(state.news, state.at))
   const whole = !precedes(state.at, state.dropped)
-  state.intact = x.wrote(68, true)
-  state.membersAt = x.wrote(69, state.members)
-  state.lapsed = x.wrote(70, null)
+  state.intact = x.wrote(72, true)
+  state.membersAt = x.wrote(73, state.members)
+  state.lapsed = x.wrote(74, null)
   state.capacity = x.wrote(
-    71,
+    75,
     mapOf<NodeId, number>(
       pairs(state.reports).filter(([p, summary]) => summary.capacity > 0).map(
         ([p, summary]) => [p, summary.capacity] as const
       ),
     ),
   )
-  state.load = x.wrote(72, mapValues(state.reports, () => 0))
+  state.load = x.wrote(76, mapValues(state.reports, () => 0))
   for (const [s, session] of pairs(state.sessions)) {
-    if (x.asked(73, !same(ownerOf(x, s), Held$({ kind: 'Held', parent: self, bond: session.bond })))) {
+    if (x.asked(77, !same(ownerOf(x, s), Held$({ kind: 'Held', parent: self, bond: session.bond })))) {
       release(x, s)
     }
   }
   for (const s2 of state.parting.items) {
     release(x, s2)
   }
-  if (x.asked(74, whole)) {
+  if (x.asked(78, whole)) {
     for (const entry of since.items) {
       forwardEntry(x, entry, state.open)
     }
@@ -1763,7 +1811,7 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
     Installed$({ kind: 'Installed', ring: state.ring, members: state.members, directory: state.directory }),
     whole ? state.open : emptySet<NodeId>(),
   )
-  if (x.asked(75, !whole)) {
+  if (x.asked(79, !whole)) {
     for (const s3 of state.open.items) {
       snapshot(x, s3, true)
     }
@@ -1773,17 +1821,17 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
     if (it.kind === 'Held') {
       const { parent, bond: epoch } = it
       state.load = x.wrote(
-        76,
+        80,
         put(
           state.load,
           parent,
           int(
-            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:196:25') + 1,
-            'spec/satellite/parent/sync.mu:196:25',
+            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:218:25') + 1,
+            'spec/satellite/parent/sync.mu:218:25',
           ),
         ),
       )
-      if (x.asked(77, parent === self && !has(state.open, s4))) {
+      if (x.asked(81, parent === self && !has(state.open, s4))) {
         x.emit(ParentMulticast$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond: epoch }) }))
       }
     } else {}
@@ -1794,13 +1842,13 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
         if (x.asked(
-          78,
-          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:203:44').tried) === 0 && !has(state.members, s5),
+          82,
+          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:225:44').tried) === 0 && !has(state.members, s5),
         )) {
           assignPreferring(
             x,
             s5,
-            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:204:29'), List.of<NodeId>(parent2)),
+            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:226:29'), List.of<NodeId>(parent2)),
           )
           break matched
         }
@@ -1811,17 +1859,17 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
     }
   }
   for (const [s6, k3] of pairs(state.known)) {
-    if (x.asked(79, same(k3.whose, NoParent$({ kind: 'Nobodys' })))) {
-      if (x.asked(80, size(k3.tried) === 0)) {
+    if (x.asked(83, same(k3.whose, NoParent$({ kind: 'Nobodys' })))) {
+      if (x.asked(84, size(k3.tried) === 0)) {
         assign(x, s6)
       } else {
         retryLater(x)
       }
     }
   }
-  if (x.asked(81, size(reserves(x)) !== 0)) {
+  if (x.asked(85, size(reserves(x)) !== 0)) {
     for (const [s7, k4] of pairs(state.known)) {
-      if (x.asked(82, k4.whose.kind === 'Held' && has(state.drained, parentOf(k4.whose) ?? self))) {
+      if (x.asked(86, k4.whose.kind === 'Held' && has(state.drained, parentOf(k4.whose) ?? self))) {
         rebalance(x, s7)
       }
     }
@@ -1836,12 +1884,12 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
  */
 function enterIdle(x: ParentWork): void {
   const { state } = x
-  x.become(83, 'Idle')
-  state.intact = x.wrote(84, false)
+  x.become(87, 'Idle')
+  state.intact = x.wrote(88, false)
   for (const s of union(keysOf(state.sessions), state.parting).items) {
     release(x, s)
   }
-  state.known = x.wrote(85, mapValues(state.known, k => alter(k, { whose: NoParent$({ kind: 'Nobodys' }) })))
+  state.known = x.wrote(89, mapValues(state.known, k => alter(k, { whose: NoParent$({ kind: 'Nobodys' }) })))
   abandonRequests(x)
   x.arm(grace, 10000)
 }
@@ -1868,7 +1916,7 @@ function rejoinLocally(x: ParentWork, satellite: NodeId, processes: SortedSet<Gr
 function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
   const was = processesOf(state.directory, satellite)
-  if (!x.asked(86, !same(was, now))) return // they know
+  if (!x.asked(90, !same(was, now))) return // they know
   for (const p of without(was, now).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
@@ -1883,7 +1931,7 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
       from: satellite,
     }))
   }
-  state.directory = x.wrote(87, withProcesses(state.directory, satellite, now))
+  state.directory = x.wrote(91, withProcesses(state.directory, satellite, now))
 }
 
 /**
@@ -1893,11 +1941,11 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
 function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: number, numbered: NumberedMessage): void {
   const { state } = x
   const k = get(state.known, satellite) ?? newEntry()
-  if (!x.asked(88, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
+  if (!x.asked(92, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
   // the message is not the next in sequence
-  if (!x.asked(89, numbered.number === int(k.told + 1, 'spec/satellite/parent/replay-buffer.mu:18:29'))) return
+  if (!x.asked(93, numbered.number === int(k.told + 1, 'spec/satellite/parent/replay-buffer.mu:18:29'))) return
   state.known = x.wrote(
-    90,
+    94,
     put(
       state.known,
       satellite,
@@ -1916,7 +1964,7 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
   const { state } = x
   const was = valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:26:15').own
   const processes = withJoinOrLeave(was, payload)
-  if (x.asked(91, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
+  if (x.asked(95, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
     logAndForward(
       x,
       JoinSnapshot$({
@@ -1930,14 +1978,14 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
     )
   }
   state.known = x.wrote(
-    92,
+    96,
     put(
       state.known,
       satellite,
       alter(valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:34:5'), { own: processes }),
     ),
   )
-  state.directory = x.wrote(93, withProcesses(state.directory, satellite, processes))
+  state.directory = x.wrote(97, withProcesses(state.directory, satellite, processes))
   const senderEpoch = number2 > 0
     ? valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:36:42').born
     : null
@@ -1955,11 +2003,11 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
   )
   if (senderEpoch !== null) {
     const messageId = MessageId$({ born: senderEpoch, number: number2 })
-    if (x.asked(94, isDuplicate(get(state.delivered, satellite), messageId, payload))) {
+    if (x.asked(98, isDuplicate(get(state.delivered, satellite), messageId, payload))) {
       rejoinLocally(x, satellite, processes)
       return
     }
-    state.delivered = x.wrote(95, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
+    state.delivered = x.wrote(99, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
   } else {}
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
@@ -1971,13 +2019,13 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
  */
 function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
-  if (!x.asked(96, reachesSatellite(x, payload, from2))) return // no satellite is a recipient
+  if (!x.asked(100, reachesSatellite(x, payload, from2))) return // no satellite is a recipient
   clearLog(x)
   state.dropped = x.wrote(
-    97,
+    101,
     alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:108:37') }),
   )
-  if (x.asked(98, state.phase === 'Acting')) {
+  if (x.asked(102, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
     }
@@ -1991,7 +2039,7 @@ function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): vo
 function recordGap(x: ParentWork): void {
   const { state } = x
   clearLog(x)
-  state.lapsed = x.wrote(99, here(x))
+  state.lapsed = x.wrote(103, here(x))
 }
 
 /** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu) */
@@ -1999,11 +2047,11 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(100, put(state.listed, from2, theirs))
+    state.listed = x.wrote(104, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(101, isJoinOrLeave(payload))) {
+    if (x.asked(105, isJoinOrLeave(payload))) {
       state.directory = x.wrote(
-        102,
+        106,
         withProcesses(state.directory, from2, withJoinOrLeave(processesOf(state.directory, from2), payload)),
       )
     }
@@ -2016,34 +2064,34 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
  */
 function logAndForward(x: ParentWork, event: LogEvent, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(103, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:158:14'))
-  state.at = x.wrote(104, here(x))
+  state.index = x.wrote(107, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:158:14'))
+  state.at = x.wrote(108, here(x))
   const entry = Entry$({ place: state.at, news: event })
   appendEntry(x, entry)
   forwardEntry(x, entry, satellites)
   // no watermark is due yet
   if (!x.asked(
-    105,
+    109,
     state.unmarked >= config.mark ||
       int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:163:37') >= config.weight,
   )) return
   x.send(Watermark$({ kind: 'Mark', place: state.at }), satellites)
-  state.unmarked = x.wrote(106, 0)
-  state.unmarkedWeight = x.wrote(107, 0)
+  state.unmarked = x.wrote(110, 0)
+  state.unmarkedWeight = x.wrote(111, 0)
 }
 
 /** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu) */
 function appendEntry(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
-  state.news = x.wrote(108, append(state.news, entry))
-  state.weight = x.wrote(109, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:173:15'))
-  state.unmarked = x.wrote(110, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:174:17'))
+  state.news = x.wrote(112, append(state.news, entry))
+  state.weight = x.wrote(113, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:173:15'))
+  state.unmarked = x.wrote(114, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:174:17'))
   state.unmarkedWeight = x.wrote(
-    111,
+    115,
     int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:175:23'),
   )
-  if (x.asked(112, size(state.news) > config.history || state.weight > config.weight)) {
+  if (x.asked(116, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
 }
@@ -2065,7 +2113,7 @@ function trim(x: ParentWork): void {
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
-    113,
+    117,
     int(old + 1, 'spec/satellite/parent/replay-buffer.mu:185:11') < size(state.news) &&
       (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:185:45') > most || rest > heaviest),
   ); turn++) {
@@ -2076,26 +2124,26 @@ function trim(x: ParentWork): void {
     )
     old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:187:14')
   }
-  if (!x.asked(114, old > 0)) return // the newest entry is never dropped
-  state.weight = x.wrote(115, rest)
+  if (!x.asked(118, old > 0)) return // the newest entry is never dropped
+  state.weight = x.wrote(119, rest)
   state.dropped = x.wrote(
-    116,
+    120,
     itemAt(
       state.news,
       int(old - 1, 'spec/satellite/parent/replay-buffer.mu:191:29'),
       'spec/satellite/parent/replay-buffer.mu:191:16',
     ).place,
   )
-  state.news = x.wrote(117, drop(state.news, old))
+  state.news = x.wrote(121, drop(state.news, old))
 }
 
 /** Discards the log. (spec/satellite/parent/replay-buffer.mu) */
 function clearLog(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(118, List.of<Entry>())
-  state.weight = x.wrote(119, 0)
-  state.unmarked = x.wrote(120, 0)
-  state.unmarkedWeight = x.wrote(121, 0)
+  state.news = x.wrote(122, List.of<Entry>())
+  state.weight = x.wrote(123, 0)
+  state.unmarked = x.wrote(124, 0)
+  state.unmarkedWeight = x.wrote(125, 0)
 }
 
 /** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent/replay-buffer.mu) */
@@ -2104,7 +2152,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
   if (it.kind === 'Said') {
     const { payload, from: from2, number: number2, born: senderEpoch, audience: all } = it
     const recipients = size(all) < size(satellites) ? intersect(all, satellites) : intersect(satellites, all)
-    if (x.asked(122, size(recipients) !== 0)) {
+    if (x.asked(126, size(recipients) !== 0)) {
       if (senderEpoch !== null) {
         x.send(
           Relayed$({
@@ -2138,7 +2186,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(123, has(satellites, satellite))) {
+    if (x.asked(127, has(satellites, satellite))) {
       x.send(
         GroupSnapshot$({
           kind: 'Roster',
@@ -2161,8 +2209,8 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
  */
 function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
-  state.unlisted = x.wrote(124, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
-  state.configured = x.wrote(125, satellites)
+  state.unlisted = x.wrote(128, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
+  state.configured = x.wrote(129, satellites)
 }
 
 /**
@@ -2171,22 +2219,22 @@ function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<Node
  */
 function announceConfiguration(x: ParentWork): void {
   const { config, state } = x
-  state.unlisted = x.wrote(126, intersect(state.unlisted, keysOf(state.known)))
+  state.unlisted = x.wrote(130, intersect(state.unlisted, keysOf(state.known)))
   const added = setOf<NodeId>(
     pairs(state.configured).filter(([s, parents]) => !same(get(state.prefers, s), parents)).map(([s, parents]) => s),
   )
   for (const some of inParts(added).items) {
-    if (x.asked(127, size(some) !== 0)) {
+    if (x.asked(131, size(some) !== 0)) {
       x.emit(ParentMulticast$({
         kind: 'Tell',
         word: AddSatellites$({ kind: 'Lists', prefers: keepKeys(state.configured, some) }),
       }))
     }
   }
-  if (x.asked(128, size(state.unlisted) !== 0)) {
+  if (x.asked(132, size(state.unlisted) !== 0)) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RemoveSatellites$({ kind: 'Unlists', satellites: state.unlisted }) }))
   }
-  if (x.asked(129, !same(state.offered, config.parents))) {
+  if (x.asked(133, !same(state.offered, config.parents))) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
@@ -2197,8 +2245,8 @@ function announceConfiguration(x: ParentWork): void {
  */
 function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(130, size(satellites) !== 0)) return // the announcement is still valid
-  state.unlisted = x.wrote(131, without(union(state.unlisted, satellites), keysOf(state.configured)))
+  if (!x.asked(134, size(satellites) !== 0)) return // the announcement is still valid
+  state.unlisted = x.wrote(135, without(union(state.unlisted, satellites), keysOf(state.configured)))
   announceConfiguration(x)
 }
 
@@ -2208,20 +2256,20 @@ function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void
  */
 function addSatellite(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
-  state.prefers = x.wrote(132, put(state.prefers, satellite, parents))
-  if (!x.asked(133, get(state.known, satellite) === null)) return // it is known
-  state.known = x.wrote(134, put(state.known, satellite, newEntry()))
+  state.prefers = x.wrote(136, put(state.prefers, satellite, parents))
+  if (!x.asked(137, get(state.known, satellite) === null)) return // it is known
+  state.known = x.wrote(138, put(state.known, satellite, newEntry()))
   assign(x, satellite)
 }
 
 /** Releases a satellite, and removes it from the table. (spec/satellite/parent/commands.mu) */
 function removeSatellite(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(135, get(state.known, satellite) !== null)) return // the satellite was already removed
+  if (!x.asked(139, get(state.known, satellite) !== null)) return // the satellite was already removed
   unassign(x, satellite)
-  state.known = x.wrote(136, dropKeys(state.known, setOf<NodeId>([satellite])))
-  state.prefers = x.wrote(137, dropKeys(state.prefers, setOf<NodeId>([satellite])))
-  state.unlisted = x.wrote(138, without(state.unlisted, setOf<NodeId>([satellite])))
+  state.known = x.wrote(140, dropKeys(state.known, setOf<NodeId>([satellite])))
+  state.prefers = x.wrote(141, dropKeys(state.prefers, setOf<NodeId>([satellite])))
+  state.unlisted = x.wrote(142, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
 /** Refuses all local commands that still await their delivery. (spec/satellite/parent/commands.mu) */
@@ -2235,7 +2283,7 @@ function abandonRequests(x: ParentWork): void {
       refusal: 'the ring has changed: try again',
     }))
   }
-  state.requests = x.wrote(139, emptySet<number>())
+  state.requests = x.wrote(143, emptySet<number>())
 }
 
 /**
@@ -2246,26 +2294,26 @@ function applyCommand(x: ParentWork, request: number, command: SatelliteCommand,
   const { self, state } = x
   const was = state.known
   let refusal: string | null = refusalOf(command, state.known, room(x), state.drained, keysOf(state.reports))
-  if (x.asked(140, refusal === null)) {
+  if (x.asked(144, refusal === null)) {
     if (command.kind === 'MoveSatellite') {
       const { satellite: s, parent } = command
-      if (x.asked(141, parentOf(ownerOf(x, s)) !== parent)) {
+      if (x.asked(145, parentOf(ownerOf(x, s)) !== parent)) {
         move(x, s, parent)
       }
     } else if (command.kind === 'DrainParent') {
       const { parent: parent2 } = command
-      state.drained = x.wrote(142, union(state.drained, setOf<NodeId>([parent2])))
+      state.drained = x.wrote(146, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
-        if (x.asked(143, parentOf(k.whose) === parent2)) {
+        if (x.asked(147, parentOf(k.whose) === parent2)) {
           rebalance(x, s2)
         }
       }
-      if (x.asked(144, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
+      if (x.asked(148, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
     } else if (command.kind === 'UndrainParent') {
       const { parent: parent3 } = command
-      state.drained = x.wrote(145, without(state.drained, setOf<NodeId>([parent3])))
+      state.drained = x.wrote(149, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
         rebalance(x, s4)
@@ -2273,8 +2321,8 @@ function applyCommand(x: ParentWork, request: number, command: SatelliteCommand,
     }
   }
   // the command is not awaited on this node
-  if (!x.asked(146, from2 === self && has(state.requests, request))) return
-  state.requests = x.wrote(147, without(state.requests, setOf<number>([request])))
+  if (!x.asked(150, from2 === self && has(state.requests, request))) return
+  state.requests = x.wrote(151, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
@@ -2298,13 +2346,13 @@ function rebalance(x: ParentWork, satellite: NodeId): void {
 /** spec/satellite/parent/commands.mu */
 function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(148, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
-  if (!x.asked(149, parentOf(ownerOf(x, satellite)) !== null)) return // it is absent
+  if (!x.asked(152, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
+  if (!x.asked(153, parentOf(ownerOf(x, satellite)) !== null)) return // it is absent
   const holder = parentOf(ownerOf(x, satellite))
   if (holder !== null) {
     // there is no better parent
     if (!x.asked(
-      150,
+      154,
       betterParent(
         room(x),
         parents,
@@ -2330,9 +2378,9 @@ function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<Nod
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(151, get(state.sessions, satellite) !== null)) {
+  if (x.asked(155, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(152, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(156, union(state.parting, setOf<NodeId>([satellite])))
   }
   setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
 }
@@ -2343,8 +2391,8 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
  */
 function reportSessionLost(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(153, without(state.parting, setOf<NodeId>([satellite])))
-  if (!x.asked(154, get(state.sessions, satellite) !== null)) return // the satellite has no session here
+  state.parting = x.wrote(157, without(state.parting, setOf<NodeId>([satellite])))
+  if (!x.asked(158, get(state.sessions, satellite) !== null)) return // the satellite has no session here
   const session = get(state.sessions, satellite)
   if (session !== null) {
     close(x, satellite)
@@ -2356,18 +2404,18 @@ function reportSessionLost(x: ParentWork, satellite: NodeId): void {
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(155, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(159, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
 /** Removes a session from the local state. (spec/satellite/parent/sessions.mu) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(156, has(state.open, satellite))) {
+  if (x.asked(160, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(157, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(158, without(state.open, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(161, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(162, without(state.open, setOf<NodeId>([satellite])))
 }
 
 /**
@@ -2382,7 +2430,7 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean, unacknowledge
   const received = countUpTo(state.news, last2 ?? state.at)
   const later = drop(state.news, received)
   if (x.asked(
-    159,
+    163,
     !missed &&
       received > 0 &&
       same(
@@ -2396,17 +2444,17 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean, unacknowledge
       size(new List<Entry>(later.items.filter(entry => isSentBy(entry.news, satellite)))) >= unacknowledged,
   )) {
     for (const entry2 of later.items) {
-      if (x.asked(160, isFor(entry2.news, satellite))) {
+      if (x.asked(164, isFor(entry2.news, satellite))) {
         forwardEntry(x, entry2, setOf<NodeId>([satellite]))
       }
     }
-    if (x.asked(161, state.lead > 0)) {
+    if (x.asked(165, state.lead > 0)) {
       snapshot(x, satellite, false)
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(162, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(166, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
@@ -2441,7 +2489,7 @@ function here(x: ParentReading): SequenceNumber {
  * The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
  */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '200:75') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '207:75') })
 }
 
 /**
@@ -2454,7 +2502,7 @@ function uneven({ state }: ParentReading): boolean {
 
 /** The sequence number of the newest log entry. */
 function latest({ state }: ParentReading): SequenceNumber {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '205:73').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '212:73').place
 }
 
 /** The owner of a satellite. A satellite that is not in the table has none. */
@@ -2500,6 +2548,11 @@ function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Seq
   )
 }
 
+/** spec/satellite/parent/sync.mu */
+function mayServe({ state }: ParentReading): boolean {
+  return state.quorate && !state.lacksAuthority
+}
+
 /**
  * Whether no quorate ring can have served satellites since `at` without this parent, which has the latest state of its ring. Such a
  * ring would share a node with every quorum, but that node may have restarted since, or may be no parent. A *witness* would know of
@@ -2535,7 +2588,7 @@ function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Owners
   if (was.kind === 'Held') {
     const { parent } = was
     if (has(keysOf(state.reports), parent) &&
-      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:158:68').keeps, satellite)) {
+      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:180:68').keeps, satellite)) {
       return was
     }
   }
@@ -2581,6 +2634,7 @@ const settings: Settings<ParentConfig> = {
     { name: 'history', shape: { kind: 'int' }, optional: true },
     { name: 'weight', shape: { kind: 'int' }, optional: true },
     { name: 'mark', shape: { kind: 'int' }, optional: true },
+    { name: 'hasCib', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     parents: () => emptyMap<NodeId, number>(),
@@ -2589,6 +2643,7 @@ const settings: Settings<ParentConfig> = {
     history: () => 8000,
     weight: () => 2097152,
     mark: () => 2000,
+    hasCib: () => false,
   },
   requires: [],
 }
@@ -2632,215 +2687,221 @@ const sites: readonly Site[] = [
   /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 173, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
   /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
   /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 199, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 35, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
-  /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'round := index', field: 'round' },
-  /* 41 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 38, column: 5, text: 'reportedParents := None', field: 'offered' },
-  /* 42 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 39, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 43 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 40, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 44 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 41, column: 5, text: 'source := None', field: 'source' },
-  /* 45 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 42, column: 5, text: 'incoming := emptyTable', field: 'incoming' },
-  /* 46 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 58, column: 5, text: 'reportedParents := Some(config.parents)', field: 'offered' },
-  /* 47 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 83, column: 10, text: 'reports != {} and awaited subset keys(reports)', reason: 'some reports are still missing' },
-  /* 48 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 85, column: 8, text: 'members subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 49 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 88, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 50 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 89, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
-  /* 51 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 114, column: 8, text: 'index < 0' },
-  /* 52 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 114, column: 20, text: 'index := 0', field: 'index' },
-  /* 53 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 115, column: 8, text: 'not inTransitional' },
-  /* 54 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 116, column: 7, text: 'transitionalSet := {}', field: 'alike' },
-  /* 55 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 117, column: 7, text: 'part := None', field: 'part' },
-  /* 56 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 119, column: 8, text: 'quorum()' },
-  /* 57 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 120, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
-  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 124, column: 8, text: 'forgets or best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
-  /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 129, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 134, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
-  /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 140, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 62 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 144, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 145, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 146, column: 8, text: 'quorum()' },
-  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 167, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
-  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 168, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 174, column: 5, text: 'become Acting', field: 'phase' },
-  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 178, column: 5, text: 'intact := true', field: 'intact' },
-  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 179, column: 5, text: 'membersAt := members', field: 'membersAt' },
-  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 180, column: 5, text: 'missedAt := None', field: 'lapsed' },
-  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 181, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
-  /* 72 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 182, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 184, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
-  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 187, column: 8, text: 'whole' },
-  /* 75 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 191, column: 8, text: 'not whole' },
-  /* 76 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 196, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 77 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 198, column: 12, text: 'parent == self and s not in open' },
-  /* 78 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 203, column: 44, text: 'known[s].tried == {} and s not in members' },
-  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 208, column: 10, text: 'k.owner == NoParent' },
-  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 210, column: 12, text: 'k.tried == {}' },
-  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 214, column: 8, text: 'reserves() != {}' },
-  /* 82 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 216, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
-  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 226, column: 5, text: 'become Idle', field: 'phase' },
-  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 227, column: 5, text: 'intact := false', field: 'intact' },
-  /* 85 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 229, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
-  /* 86 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 258, column: 10, text: 'was != now', reason: 'they know' },
-  /* 87 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 263, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
-  /* 88 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 17, column: 10, text: 'k.incarnation == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
-  /* 89 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 18, column: 10, text: 'numbered.number == k.deliveredUpTo + 1', reason: 'the message is not the next in sequence' },
-  /* 90 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 19, column: 5, text: 'known[satellite].deliveredUpTo := numbered.number', field: 'known' },
-  /* 91 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 28, column: 8, text: 'isJoinOrLeave(payload) and not groupsOf(processes) subset groupsOf(was)' },
-  /* 92 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 34, column: 5, text: 'known[satellite].processes := processes', field: 'known' },
-  /* 93 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 35, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
-  /* 94 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 50, column: 10, text: 'isDuplicate(get(delivered, satellite), messageId, payload)' },
-  /* 95 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 54, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
-  /* 96 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 106, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 97 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 108, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 98 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 109, column: 8, text: 'phase == Acting' },
-  /* 99 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 117, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
-  /* 100 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 123, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 101 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 124, column: 15, text: 'isJoinOrLeave(payload)' },
-  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 125, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
-  /* 103 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 158, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 104 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 159, column: 5, text: 'at := here()', field: 'at' },
-  /* 105 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 163, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
-  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 165, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 107 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 166, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 108 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 172, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
-  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 175, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 112 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 176, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
-  /* 113 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 185, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
-  /* 114 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 189, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
-  /* 115 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 116 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 191, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
-  /* 117 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 192, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
-  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 197, column: 5, text: 'replayBuffer := []', field: 'news' },
-  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 199, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 200, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 122 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 208, column: 12, text: 'recipients != {}' },
-  /* 123 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 228, column: 61, text: 'satellite in satellites' },
-  /* 124 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 125 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 126 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 127 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 34, column: 10, text: 'some != {}' },
-  /* 128 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 36, column: 8, text: 'unlisted != {}' },
-  /* 129 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 37, column: 8, text: 'reportedParents != Some(config.parents)' },
-  /* 130 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 42, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
-  /* 131 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 43, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 132 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 49, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 133 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 50, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 134 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 51, column: 5, text: 'known[satellite] := newEntry()', field: 'known' },
-  /* 135 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 57, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
-  /* 136 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 59, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 137 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 60, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 138 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 61, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 139 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 82, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 140 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 89, column: 8, text: 'refusal == None' },
-  /* 141 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 91, column: 40, text: 'parentOf(ownerOf(s)) != Some(parent)' },
-  /* 142 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 93, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 143 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 95, column: 16, text: 'parentOf(k.owner) == Some(parent)' },
-  /* 144 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 97, column: 14, text: 'exists s, k in known: k.owner is Held(_, _) and parentOf(k.owner) == Some(parent)' },
-  /* 145 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 101, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 146 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 105, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
-  /* 147 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 106, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 148 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 115, column: 10, text: 'not ownerOf(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
-  /* 149 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 116, column: 10, text: 'parentOf(ownerOf(satellite)) is Some(holder)', reason: 'it is absent' },
-  /* 150 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
-  /* 151 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 152 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
-  /* 153 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 67, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 154 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 68, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
-  /* 155 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 76, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 156 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 82, column: 8, text: 'satellite in open' },
-  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 83, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 158 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 84, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 159 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 94, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
-  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 99, column: 12, text: 'isFor(entry.event, satellite)' },
-  /* 161 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 103, column: 10, text: 'ringOffset > 0' },
-  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 107, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 74, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 164 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 182, column: 5, text: 'returnedCount := 0', field: 'found' },
-  /* 165 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 183, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
-  /* 166 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 185, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
-  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 187, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 168 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 170 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
-  /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
-  /* 172 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
-  /* 173 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 21, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 25, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 26, column: 5, text: 'members := all', field: 'members' },
-  /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 27, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 177 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 28, column: 5, text: 'inTransitional := false', field: 'ending' },
-  /* 178 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 29, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 179 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 51, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
-  /* 180 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 52, column: 5, text: 'round := 0', field: 'round' },
-  /* 181 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 74, column: 5, text: 'blockingVotes := min(needed, expected - needed + 1)', field: 'blockingVotes' },
-  /* 182 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 75, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
-  /* 183 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 76, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 184 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 77, column: 8, text: 'reportedParents is Some(_)' },
-  /* 185 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 237, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 186 */ { kind: 'when', file, line: 217, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 187 */ { kind: 'assign', file, line: 218, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 188 */ { kind: 'when', file, line: 221, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
-  /* 189 */ { kind: 'if', file, line: 223, column: 12, text: 'reports == {}' },
-  /* 190 */ { kind: 'assign', file, line: 224, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
-  /* 191 */ { kind: 'assign', file, line: 226, column: 9, text: 'reports[from] := summary', field: 'reports' },
-  /* 192 */ { kind: 'when', file, line: 230, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
-  /* 193 */ { kind: 'assign', file, line: 231, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 194 */ { kind: 'if', file, line: 232, column: 12, text: 'complete' },
-  /* 195 */ { kind: 'when', file, line: 241, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 196 */ { kind: 'assign', file, line: 242, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 197 */ { kind: 'if', file, line: 247, column: 12, text: 'quorum()' },
-  /* 198 */ { kind: 'when', file, line: 256, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 199 */ { kind: 'assign', file, line: 257, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 200 */ { kind: 'assign', file, line: 258, column: 5, text: 'at := here()', field: 'at' },
-  /* 201 */ { kind: 'where', file, line: 262, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
-  /* 202 */ { kind: 'where', file, line: 268, column: 30, text: 'isOwner(from, s, epoch)' },
-  /* 203 */ { kind: 'if', file, line: 269, column: 12, text: 'ownerOf(s) is Held(_, _)' },
-  /* 204 */ { kind: 'assign', file, line: 270, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 205 */ { kind: 'where', file, line: 274, column: 41, text: 'isOwner(from, s, epoch)' },
-  /* 206 */ { kind: 'assign', file, line: 276, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 207 */ { kind: 'where', file, line: 280, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
-  /* 208 */ { kind: 'if', file, line: 284, column: 12, text: 'from == self' },
-  /* 209 */ { kind: 'if', file, line: 290, column: 12, text: 'from == self' },
-  /* 210 */ { kind: 'if', file, line: 297, column: 12, text: 'not quorum()' },
-  /* 211 */ { kind: 'if', file, line: 302, column: 8, text: 'intact and content != RestartSync' },
-  /* 212 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 61, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 213 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 63, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 214 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 64, column: 8, text: 'uneven()' },
-  /* 215 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 69, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 216 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 70, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 217 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 80, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 218 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 82, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 219 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 84, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
-  /* 220 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 85, column: 8, text: 'uneven()' },
-  /* 221 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 94, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 222 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 96, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 223 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 8, text: 'not uneven()' },
-  /* 224 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 225 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 99, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 226 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 133, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
-  /* 227 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 135, column: 10, text: 'k.processes != {}' },
-  /* 228 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 141, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
-  /* 229 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 143, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 230 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
-  /* 231 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 232 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
-  /* 233 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 12, column: 5, text: 'sessions[peer].outbox := Some(outbox)', field: 'sessions' },
-  /* 234 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 19, column: 10, text: 'get(sessions, peer) is Some(session) and session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
-  /* 235 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 19, column: 51, text: 'session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
-  /* 236 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 22, column: 10, text: 'k.firstEpoch != Some(outbox.firstEpoch) or outbox.acknowledged > k.deliveredUpTo', reason: 'the table counts the satellite\'s messages' },
-  /* 237 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 24, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
-  /* 238 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 239 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 240 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 31, column: 10, text: 'session.outbox is Some(outbox)', reason: 'the satellite has not reported its outbox' },
-  /* 241 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
-  /* 242 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 38, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
-  /* 243 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 39, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 39, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 245 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 52, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 60, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
+  /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 38, column: 5, text: 'round := index', field: 'round' },
+  /* 41 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 39, column: 5, text: 'reportedParents := None', field: 'offered' },
+  /* 42 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 40, column: 5, text: 'reportWaits := false', field: 'reportWaits' },
+  /* 43 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 41, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 44 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 42, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 45 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 43, column: 5, text: 'source := None', field: 'source' },
+  /* 46 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 44, column: 5, text: 'incoming := emptyTable', field: 'incoming' },
+  /* 47 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 60, column: 10, text: 'reportWaits and not (quorate and lacksAuthority)', reason: 'no report is due' },
+  /* 48 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 61, column: 5, text: 'reportWaits := false', field: 'reportWaits' },
+  /* 49 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 68, column: 5, text: 'reportedParents := Some(config.parents)', field: 'offered' },
+  /* 50 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 96, column: 8, text: 'reportedParents is Some(_) and mayServe() != before' },
+  /* 51 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 105, column: 10, text: 'reports != {} and awaited subset keys(reports)', reason: 'some reports are still missing' },
+  /* 52 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 107, column: 8, text: 'members subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 53 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 110, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 54 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 111, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
+  /* 55 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 136, column: 8, text: 'index < 0' },
+  /* 56 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 136, column: 20, text: 'index := 0', field: 'index' },
+  /* 57 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 137, column: 8, text: 'not inTransitional' },
+  /* 58 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 138, column: 7, text: 'transitionalSet := {}', field: 'alike' },
+  /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 139, column: 7, text: 'part := None', field: 'part' },
+  /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 141, column: 8, text: 'quorum()' },
+  /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 142, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
+  /* 62 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 146, column: 8, text: 'forgets or best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
+  /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 151, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 156, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
+  /* 65 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 162, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 166, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 167, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 68 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 168, column: 8, text: 'quorum()' },
+  /* 69 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 189, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
+  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 190, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 196, column: 5, text: 'become Acting', field: 'phase' },
+  /* 72 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 200, column: 5, text: 'intact := true', field: 'intact' },
+  /* 73 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 201, column: 5, text: 'membersAt := members', field: 'membersAt' },
+  /* 74 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 202, column: 5, text: 'missedAt := None', field: 'lapsed' },
+  /* 75 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 203, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
+  /* 76 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 204, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 77 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 206, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
+  /* 78 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 209, column: 8, text: 'whole' },
+  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 213, column: 8, text: 'not whole' },
+  /* 80 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 218, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 220, column: 12, text: 'parent == self and s not in open' },
+  /* 82 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 225, column: 44, text: 'known[s].tried == {} and s not in members' },
+  /* 83 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 230, column: 10, text: 'k.owner == NoParent' },
+  /* 84 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 232, column: 12, text: 'k.tried == {}' },
+  /* 85 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 236, column: 8, text: 'reserves() != {}' },
+  /* 86 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 238, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
+  /* 87 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 248, column: 5, text: 'become Idle', field: 'phase' },
+  /* 88 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 249, column: 5, text: 'intact := false', field: 'intact' },
+  /* 89 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 251, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
+  /* 90 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 280, column: 10, text: 'was != now', reason: 'they know' },
+  /* 91 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 285, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
+  /* 92 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 17, column: 10, text: 'k.incarnation == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
+  /* 93 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 18, column: 10, text: 'numbered.number == k.deliveredUpTo + 1', reason: 'the message is not the next in sequence' },
+  /* 94 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 19, column: 5, text: 'known[satellite].deliveredUpTo := numbered.number', field: 'known' },
+  /* 95 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 28, column: 8, text: 'isJoinOrLeave(payload) and not groupsOf(processes) subset groupsOf(was)' },
+  /* 96 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 34, column: 5, text: 'known[satellite].processes := processes', field: 'known' },
+  /* 97 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 35, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
+  /* 98 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 50, column: 10, text: 'isDuplicate(get(delivered, satellite), messageId, payload)' },
+  /* 99 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 54, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
+  /* 100 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 106, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 101 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 108, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 102 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 109, column: 8, text: 'phase == Acting' },
+  /* 103 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 117, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
+  /* 104 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 123, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 105 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 124, column: 15, text: 'isJoinOrLeave(payload)' },
+  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 125, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
+  /* 107 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 158, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 108 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 159, column: 5, text: 'at := here()', field: 'at' },
+  /* 109 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 163, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
+  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 165, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 166, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 112 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 172, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
+  /* 113 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 114 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 115 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 175, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 116 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 176, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
+  /* 117 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 185, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
+  /* 118 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 189, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
+  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 191, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
+  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 192, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
+  /* 122 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 197, column: 5, text: 'replayBuffer := []', field: 'news' },
+  /* 123 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 124 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 199, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 125 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 200, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 126 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 208, column: 12, text: 'recipients != {}' },
+  /* 127 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 228, column: 61, text: 'satellite in satellites' },
+  /* 128 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 129 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 130 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 131 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 34, column: 10, text: 'some != {}' },
+  /* 132 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 36, column: 8, text: 'unlisted != {}' },
+  /* 133 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 37, column: 8, text: 'reportedParents != Some(config.parents)' },
+  /* 134 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 42, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
+  /* 135 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 43, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 136 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 49, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 137 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 50, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 138 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 51, column: 5, text: 'known[satellite] := newEntry()', field: 'known' },
+  /* 139 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 57, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
+  /* 140 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 59, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 141 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 60, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 142 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 61, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 143 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 82, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 144 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 89, column: 8, text: 'refusal == None' },
+  /* 145 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 91, column: 40, text: 'parentOf(ownerOf(s)) != Some(parent)' },
+  /* 146 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 93, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 147 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 95, column: 16, text: 'parentOf(k.owner) == Some(parent)' },
+  /* 148 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 97, column: 14, text: 'exists s, k in known: k.owner is Held(_, _) and parentOf(k.owner) == Some(parent)' },
+  /* 149 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 101, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 150 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 105, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
+  /* 151 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 106, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 152 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 115, column: 10, text: 'not ownerOf(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
+  /* 153 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 116, column: 10, text: 'parentOf(ownerOf(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 154 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
+  /* 155 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 156 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
+  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 67, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 158 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 68, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
+  /* 159 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 76, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 82, column: 8, text: 'satellite in open' },
+  /* 161 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 83, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 84, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 163 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 94, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
+  /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 99, column: 12, text: 'isFor(entry.event, satellite)' },
+  /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 103, column: 10, text: 'ringOffset > 0' },
+  /* 166 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 107, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 74, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 182, column: 5, text: 'returnedCount := 0', field: 'found' },
+  /* 169 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 183, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 185, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 187, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 172 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 173 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
+  /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
+  /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
+  /* 177 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 21, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 178 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 25, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 179 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 26, column: 5, text: 'members := all', field: 'members' },
+  /* 180 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 27, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 181 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 28, column: 5, text: 'inTransitional := false', field: 'ending' },
+  /* 182 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 29, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 183 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 30, column: 5, text: 'lacksAuthority := config.hasCib', field: 'lacksAuthority' },
+  /* 184 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 54, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
+  /* 185 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 55, column: 5, text: 'round := 0', field: 'round' },
+  /* 186 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 56, column: 5, text: 'reportWaits := true', field: 'reportWaits' },
+  /* 187 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 84, column: 5, text: 'blockingVotes := min(needed, expected - needed + 1)', field: 'blockingVotes' },
+  /* 188 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 86, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 189 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 90, column: 10, text: 'config.hasCib and its == ring', reason: 'quorum alone decides, or the ring has ended' },
+  /* 190 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 92, column: 5, text: 'lacksAuthority := not mayAct', field: 'lacksAuthority' },
+  /* 191 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 259, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 192 */ { kind: 'when', file, line: 224, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 193 */ { kind: 'assign', file, line: 225, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 194 */ { kind: 'when', file, line: 228, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
+  /* 195 */ { kind: 'if', file, line: 230, column: 12, text: 'reports == {}' },
+  /* 196 */ { kind: 'assign', file, line: 231, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
+  /* 197 */ { kind: 'assign', file, line: 233, column: 9, text: 'reports[from] := summary', field: 'reports' },
+  /* 198 */ { kind: 'when', file, line: 237, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
+  /* 199 */ { kind: 'assign', file, line: 238, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 200 */ { kind: 'if', file, line: 239, column: 12, text: 'complete' },
+  /* 201 */ { kind: 'when', file, line: 248, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 202 */ { kind: 'assign', file, line: 249, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 203 */ { kind: 'if', file, line: 254, column: 12, text: 'quorum()' },
+  /* 204 */ { kind: 'when', file, line: 263, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 205 */ { kind: 'assign', file, line: 264, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 206 */ { kind: 'assign', file, line: 265, column: 5, text: 'at := here()', field: 'at' },
+  /* 207 */ { kind: 'where', file, line: 269, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
+  /* 208 */ { kind: 'where', file, line: 275, column: 30, text: 'isOwner(from, s, epoch)' },
+  /* 209 */ { kind: 'if', file, line: 276, column: 12, text: 'ownerOf(s) is Held(_, _)' },
+  /* 210 */ { kind: 'assign', file, line: 277, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 211 */ { kind: 'where', file, line: 281, column: 41, text: 'isOwner(from, s, epoch)' },
+  /* 212 */ { kind: 'assign', file, line: 283, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 213 */ { kind: 'where', file, line: 287, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
+  /* 214 */ { kind: 'if', file, line: 291, column: 12, text: 'from == self' },
+  /* 215 */ { kind: 'if', file, line: 297, column: 12, text: 'from == self' },
+  /* 216 */ { kind: 'if', file, line: 304, column: 12, text: 'not quorum()' },
+  /* 217 */ { kind: 'if', file, line: 309, column: 8, text: 'intact and content != RestartSync' },
+  /* 218 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 61, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 219 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 63, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 220 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 64, column: 8, text: 'uneven()' },
+  /* 221 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 69, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 222 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 70, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 223 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 80, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 224 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 82, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 225 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 84, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
+  /* 226 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 85, column: 8, text: 'uneven()' },
+  /* 227 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 94, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 228 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 96, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 229 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 8, text: 'not uneven()' },
+  /* 230 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 231 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 99, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 232 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 133, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
+  /* 233 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 135, column: 10, text: 'k.processes != {}' },
+  /* 234 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 141, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
+  /* 235 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 143, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 236 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
+  /* 237 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 238 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
+  /* 239 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 12, column: 5, text: 'sessions[peer].outbox := Some(outbox)', field: 'sessions' },
+  /* 240 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 19, column: 10, text: 'get(sessions, peer) is Some(session) and session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
+  /* 241 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 19, column: 51, text: 'session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
+  /* 242 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 22, column: 10, text: 'k.firstEpoch != Some(outbox.firstEpoch) or outbox.acknowledged > k.deliveredUpTo', reason: 'the table counts the satellite\'s messages' },
+  /* 243 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 24, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
+  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 245 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 31, column: 10, text: 'session.outbox is Some(outbox)', reason: 'the satellite has not reported its outbox' },
+  /* 247 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
+  /* 248 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 38, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
+  /* 249 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 39, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 250 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 39, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 251 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 52, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 252 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 60, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2854,6 +2915,8 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'straggling', shape: { kind: 'bool' }, durable: false },
     { name: 'lead', source: 'ringOffset', shape: { kind: 'int' }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
+    { name: 'lacksAuthority', shape: { kind: 'bool' }, durable: false },
+    { name: 'reportWaits', shape: { kind: 'bool' }, durable: false },
     { name: 'blockingVotes', shape: { kind: 'int' }, durable: false },
     { name: 'round', shape: { kind: 'int' }, durable: false },
     {
@@ -2929,6 +2992,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | Regular
     | SyncDone
     | QuorumChanged
+    | AuthorityChanged
     | ParentDeliver
     | Deliver
     | Turn
@@ -2987,6 +3051,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
     RegularShape,
     SyncDoneShape,
     QuorumChangedShape,
+    AuthorityChangedShape,
     ParentDeliverShape,
     DeliverShape,
     TurnShape,

@@ -2,7 +2,8 @@
 ///
 /// The parents form a replicated state machine. They apply the same messages (`ParentMessage`, in `satellite/messages`) in the ring's
 /// total order, so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent
-/// neither claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
+/// neither claims nor serves satellites. With a CIB, its partition also needs authority, and "quorum" includes that below.
+/// The messages between a parent and a satellite are in `satellite/satellite`.
 ///
 /// Vocabulary:
 ///
@@ -75,6 +76,8 @@ machine Parent {
     /// After this many entries, or a quarter of `weight`, satellites get a `Watermark`, so that an idle one's position stays within the
     /// log.
     mark: int = 2_000
+    /// Whether the node has a CIB. It then serves satellites only while its partition may act (see `cluster/authority`).
+    hasCib: bool = false
   }
 
   /// `Waiting`: the parents are exchanging their state. `Acting`: that is complete, with quorum. `Idle`: it is complete, without
@@ -103,6 +106,10 @@ machine Parent {
     ringOffset as "lead": int = 0
     /// The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
     quorate: bool = false
+    /// With a CIB: `AuthorityChanged` has not granted this ring the right to act, or has withdrawn it.
+    lacksAuthority: bool = false
+    /// This parent's first report on the ring waits for that right.
+    reportWaits: bool = false
     /// So many votes are a quorum, or leave the others without one.
     blockingVotes: int = 1
     /// Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began.

@@ -66,7 +66,12 @@ import {
   UnlinkedShape,
 } from '../../satellite/satellite.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
+import {
+  type AuthorityChanged,
+  AuthorityChangedShape,
+  type QuorumChanged,
+  QuorumChangedShape,
+} from '../../votequorum/messages.ts'
 
 /**
  * The controller's environment with one satellite. Adoption is reduced to the guarantees of `satellite/satellite`: the first member of
@@ -128,10 +133,10 @@ const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
 const RscLocation$ = maker<Constraint>('kind', '_1')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Knock$ = maker<Knock>('kind', 'ring')
 const Closed$ = maker<Closed>('kind')
 const Linked$ = maker<Linked>('kind', 'satellite')
 const Prepared$ = maker<Prepared>('kind', 'satellite', 'tenure', 'directive', 'notice', 'call')
+const Knock$ = maker<Knock>('kind', 'ring')
 const Unlinked$ = maker<Unlinked>('kind', 'satellite')
 const Here$ = maker<Here>('kind')
 const Booted$ = maker<Booted>('kind', 'boots')
@@ -191,9 +196,13 @@ export function besideSatellite(members: number): Cluster {
   return cluster
 }
 
-export interface AdopterConfig {}
+export interface AdopterConfig {
+  /** Whether it adopts the satellite only with authority, as `Parent` does after release 0.7.0. */
+  readonly awaitsAuthority: boolean
+}
 
 export interface AdopterState {
+  readonly lacksAuthority: boolean
   readonly formed: Ring
   readonly chosen: boolean
   readonly open: boolean
@@ -207,6 +216,7 @@ type AdopterWork = Work<AdopterConfig, AdopterState>
 /** The state before `start`. */
 function freshOfAdopter({ self }: AdopterGiven): AdopterState {
   return {
+    lacksAuthority: false,
     formed: Ring$({ rep: self, seq: 0 }),
     chosen: false,
     open: false,
@@ -217,6 +227,7 @@ function freshOfAdopter({ self }: AdopterGiven): AdopterState {
 /** A state to write to. */
 function copyOfAdopter(state: AdopterState): Open<AdopterState> {
   return {
+    lacksAuthority: state.lacksAuthority,
     formed: state.formed,
     chosen: state.chosen,
     open: state.open,
@@ -229,6 +240,7 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
   return match<string, Reaction<AdopterWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('AuthorityChanged', () => (x, { body }) => onAuthorityChanged(x, body as AuthorityChanged))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Opened', () => x => onOpened(x))
     .with('Listening', () => x => onListening(x))
@@ -239,17 +251,23 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
 }
 
 function onRegular(x: AdopterWork, { ring }: Regular): void {
-  const { state } = x
-  state.formed = x.wrote(2, ring)
+  const { config, state } = x
+  state.formed = x.wrote(3, ring)
+  state.lacksAuthority = x.wrote(4, config.awaitsAuthority)
+}
+
+function onAuthorityChanged(x: AdopterWork, { mayAct }: AuthorityChanged): void {
+  const { config, state } = x
+  if (!x.asked(5, config.awaitsAuthority)) return x.refuse(5) // quorum alone decides
+  state.lacksAuthority = x.wrote(6, !mayAct)
+  knock(x)
 }
 
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
-  state.chosen = x.wrote(3, quorate && self === min(members, '75:35'))
-  if (x.asked(4, state.chosen && !state.open)) {
-    x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
-  }
-  if (!x.asked(5, state.open && !state.chosen)) return x.refuse(5) // the connection need not be closed
+  state.chosen = x.wrote(7, quorate && self === min(members, '91:35'))
+  knock(x)
+  if (!x.asked(8, state.open && !state.chosen)) return x.refuse(8) // the connection need not be closed
   x.send(Closed$({ kind: 'Closed' }), outpost)
   close(x)
 }
@@ -257,8 +275,8 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
 function onOpened(x: AdopterWork): void {
   const { state } = x
   close(x)
-  state.open = x.wrote(6, state.chosen)
-  if (x.asked(7, state.chosen)) {
+  state.open = x.wrote(9, state.chosen)
+  if (x.asked(10, state.chosen)) {
     x.emit(Linked$({ kind: 'Linked', satellite: outpost }))
   } else {
     x.send(Closed$({ kind: 'Closed' }), outpost)
@@ -266,11 +284,8 @@ function onOpened(x: AdopterWork): void {
 }
 
 function onListening(x: AdopterWork): void {
-  const { state } = x
   close(x)
-  if (x.asked(8, state.chosen)) {
-    x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
-  }
+  knock(x)
 }
 
 function onReplaced(x: AdopterWork): void {
@@ -278,7 +293,7 @@ function onReplaced(x: AdopterWork): void {
 }
 
 function onGone(x: AdopterWork, { peer }: Gone): void {
-  if (x.asked(9, peer === outpost)) {
+  if (x.asked(11, peer === outpost)) {
     close(x)
   }
 }
@@ -287,35 +302,49 @@ function onPrepare(x: AdopterWork, { satellite, tenure: session, directive, noti
   x.emit(Prepared$({ kind: 'Prepared', satellite, tenure: session, directive, notice, call: '' }))
 }
 
+function knock(x: AdopterWork): void {
+  const { state } = x
+  if (x.asked(0, state.chosen && !state.open && !state.lacksAuthority)) {
+    x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
+  }
+}
+
 function close(x: AdopterWork): void {
   const { state } = x
-  if (x.asked(0, state.open)) {
+  if (x.asked(1, state.open)) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite: outpost }))
   }
-  state.open = x.wrote(1, false)
+  state.open = x.wrote(2, false)
 }
 
 const settingsOfAdopter: Settings<AdopterConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'awaitsAuthority', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    awaitsAuthority: () => false,
+  },
   requires: [],
 }
 
 const sitesOfAdopter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 95, column: 8, text: 'open' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 5, text: 'open := false', field: 'open' },
-  /* 2 */ { kind: 'assign', file, line: 73, column: 22, text: 'formed := ring', field: 'formed' },
-  /* 3 */ { kind: 'assign', file, line: 75, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
-  /* 4 */ { kind: 'if', file, line: 76, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 77, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
-  /* 6 */ { kind: 'assign', file, line: 83, column: 5, text: 'open := chosen', field: 'open' },
-  /* 7 */ { kind: 'if', file, line: 84, column: 8, text: 'chosen' },
-  /* 8 */ { kind: 'if', file, line: 88, column: 8, text: 'chosen' },
-  /* 9 */ { kind: 'if', file, line: 92, column: 8, text: 'peer == outpost' },
+  /* 0 */ { kind: 'if', file, line: 88, column: 8, text: 'chosen and not open and not lacksAuthority' },
+  /* 1 */ { kind: 'if', file, line: 111, column: 8, text: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 112, column: 5, text: 'open := false', field: 'open' },
+  /* 3 */ { kind: 'assign', file, line: 79, column: 5, text: 'formed := ring', field: 'formed' },
+  /* 4 */ { kind: 'assign', file, line: 80, column: 5, text: 'lacksAuthority := config.awaitsAuthority', field: 'lacksAuthority' },
+  /* 5 */ { kind: 'when', file, line: 83, column: 10, text: 'config.awaitsAuthority', reason: 'quorum alone decides' },
+  /* 6 */ { kind: 'assign', file, line: 84, column: 5, text: 'lacksAuthority := not mayAct', field: 'lacksAuthority' },
+  /* 7 */ { kind: 'assign', file, line: 91, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 8 */ { kind: 'when', file, line: 93, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
+  /* 9 */ { kind: 'assign', file, line: 99, column: 5, text: 'open := chosen', field: 'open' },
+  /* 10 */ { kind: 'if', file, line: 100, column: 8, text: 'chosen' },
+  /* 11 */ { kind: 'if', file, line: 108, column: 8, text: 'peer == outpost' },
 ]
 
 const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
   state: [
+    { name: 'lacksAuthority', shape: { kind: 'bool' }, durable: false },
     { name: 'formed', shape: RingShape, durable: false },
     { name: 'chosen', shape: { kind: 'bool' }, durable: false },
     { name: 'open', shape: { kind: 'bool' }, durable: false },
@@ -326,7 +355,7 @@ const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
 }
 
 export const Adopter: Machine<AdopterConfig, AdopterState, {
-  hears: Regular | QuorumChanged | Gone | Prepare,
+  hears: Regular | AuthorityChanged | QuorumChanged | Gone | Prepare,
   emits: Unlinked | Linked | Prepared,
   messages: Opened | Listening | Replaced | Knock | Closed,
 }> = {
@@ -339,7 +368,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   state: rulesOfAdopter.state,
   timers: [],
   receives: [OpenedShape, ListeningShape, ReplacedShape],
-  hears: [RegularShape, QuorumChangedShape, GoneShape, PrepareShape],
+  hears: [RegularShape, AuthorityChangedShape, QuorumChangedShape, GoneShape, PrepareShape],
   sends: [KnockShape, ClosedShape],
   emits: [UnlinkedShape, LinkedShape, PreparedShape],
   sites: sitesOfAdopter,
@@ -512,18 +541,18 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 136, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 1 */ { kind: 'assign', file, line: 137, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 146, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 159, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 120, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 125, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
-  /* 6 */ { kind: 'assign', file, line: 127, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'where', file, line: 128, column: 35, text: 'former != peer and config.contested' },
-  /* 8 */ { kind: 'assign', file, line: 129, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 9 */ { kind: 'assign', file, line: 142, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 10 */ { kind: 'when', file, line: 151, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 11 */ { kind: 'assign', file, line: 152, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 0 */ { kind: 'when', file, line: 152, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 1 */ { kind: 'assign', file, line: 153, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 162, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 175, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 136, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 141, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
+  /* 6 */ { kind: 'assign', file, line: 143, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'where', file, line: 144, column: 35, text: 'former != peer and config.contested' },
+  /* 8 */ { kind: 'assign', file, line: 145, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 9 */ { kind: 'assign', file, line: 158, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 10 */ { kind: 'when', file, line: 167, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 11 */ { kind: 'assign', file, line: 168, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -625,7 +654,7 @@ function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '184:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '200:5'))
 }
 
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
@@ -660,20 +689,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 177, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 178, column: 25, text: 'job.task != taskStart or not running' },
-  /* 2 */ { kind: 'if', file, line: 179, column: 8, text: 'job.task == taskStop' },
-  /* 3 */ { kind: 'assign', file, line: 179, column: 31, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 182, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 183, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 184, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 187, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 187, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 190, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 190, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 193, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 193, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 195, column: 53, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 193, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 194, column: 25, text: 'job.task != taskStart or not running' },
+  /* 2 */ { kind: 'if', file, line: 195, column: 8, text: 'job.task == taskStop' },
+  /* 3 */ { kind: 'assign', file, line: 195, column: 31, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 198, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 199, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 200, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 203, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 203, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 206, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 206, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 209, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 209, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 211, column: 53, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {

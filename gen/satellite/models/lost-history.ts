@@ -96,10 +96,10 @@ const settings: Settings<OnThisRingConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 77, column: 5, text: 'notes := notes - { node }', field: 'notes' },
-  /* 1 */ { kind: 'assign', file, line: 78, column: 5, text: 'sawLeave := sawLeave - { node }', field: 'sawLeave' },
-  /* 2 */ { kind: 'assign', file, line: 82, column: 19, text: 'notes[node] := append(get(notes, node) ?? [], id)', field: 'notes' },
-  /* 3 */ { kind: 'assign', file, line: 83, column: 29, text: 'sawLeave := sawLeave + { node }', field: 'sawLeave' },
+  /* 0 */ { kind: 'assign', file, line: 85, column: 5, text: 'notes := notes - { node }', field: 'notes' },
+  /* 1 */ { kind: 'assign', file, line: 86, column: 5, text: 'sawLeave := sawLeave - { node }', field: 'sawLeave' },
+  /* 2 */ { kind: 'assign', file, line: 90, column: 19, text: 'notes[node] := append(get(notes, node) ?? [], id)', field: 'notes' },
+  /* 3 */ { kind: 'assign', file, line: 91, column: 29, text: 'sawLeave := sawLeave + { node }', field: 'sawLeave' },
 ]
 
 const rules: Rules<OnThisRingConfig, OnThisRingState> = {

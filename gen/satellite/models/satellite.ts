@@ -21,6 +21,7 @@ import {
   size,
   toSet,
   union,
+  valuesOf,
   without,
 } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
@@ -79,7 +80,14 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShape } from '../../votequorum/messages.ts'
+import {
+  type AuthorityChanged,
+  AuthorityChangedShape,
+  type QuorumChanged,
+  QuorumChangedShape,
+  type RingQuorum,
+  RingQuorumShape,
+} from '../../votequorum/messages.ts'
 
 /**
  * Models of satellites and their parents. A sequencer node (`Order`) replaces the ring below the parents. Like extended virtual
@@ -110,6 +118,9 @@ export type Formed = Rec & {
   readonly along: SortedSet<NodeId>
   readonly members: SortedSet<NodeId>
 }
+
+/** From the sequencer: every parent outside this ring is down, so it has no rival. */
+export type Unrivalled = Rec & { readonly kind: 'Unrivalled'; readonly ring: Ring }
 
 /** A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed. */
 export type IsolateParent = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
@@ -162,6 +173,13 @@ export const FormedShape: RecordShape = {
   ],
 }
 
+export const UnrivalledShape: RecordShape = {
+  kind: 'record',
+  name: 'Unrivalled',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
 export const IsolateParentShape: RecordShape = {
   kind: 'record',
   name: 'Part',
@@ -187,6 +205,7 @@ export const NoteIdShape: RecordShape = {
 const Ordered$ = maker<Ordered>('kind', 'load', 'from')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Formed$ = maker<Formed>('kind', 'ring', 'along', 'members')
+const Unrivalled$ = maker<Unrivalled>('kind', 'ring')
 const Rejoin$ = maker<Rejoin>('kind')
 const BetweenParents$ = maker<Load>('kind', 'word')
 const Carry$ = maker<Carry>('kind', 'ring', 'load')
@@ -198,6 +217,7 @@ const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const Claim$ = maker<ParentMessage>('kind', 'satellites')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const AuthorityChanged$ = maker<AuthorityChanged>('kind', 'ring', 'mayAct')
 const Straggling$ = maker<Straggling>('kind', 'now')
 const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
@@ -229,6 +249,8 @@ export interface OrderConfig {
   readonly forgets: boolean
   /** A multicast that its ring has not ordered is delivered on the sender's present ring, and not dropped. */
   readonly carriesOver: boolean
+  /** The parents have a CIB, and a crash counts as a fencing. */
+  readonly grantsAuthority: boolean
 }
 
 export interface OrderState {
@@ -278,22 +300,24 @@ function onStart(x: OrderWork): void {
 
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
-  if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
+  if (!x.asked(3, has(keysOf(state.rings), peer))) return x.refuse(3) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '50:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '54:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
-  state.rings = x.wrote(3, dropKeys(state.rings, setOf<NodeId>([peer])))
-  if (x.asked(4, size(others) !== 0)) {
+  state.rings = x.wrote(4, dropKeys(state.rings, setOf<NodeId>([peer])))
+  if (x.asked(5, size(others) !== 0)) {
     form(x, others)
+  } else {
+    grantAuthority(x)
   }
 }
 
 function onIsolateParent(x: OrderWork, { alone }: IsolateParent): void {
   const { state } = x
-  if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
+  if (!x.asked(6, size(keysOf(state.rings)) > 1)) return x.refuse(6) // there is no other parent
   form(x, without(keysOf(state.rings), setOf<NodeId>([alone])))
   form(x, setOf<NodeId>([alone]))
 }
@@ -301,15 +325,15 @@ function onIsolateParent(x: OrderWork, { alone }: IsolateParent): void {
 function onReunite(x: OrderWork): void {
   const { state } = x
   // the parents are already on one ring
-  if (!x.asked(6, size(setOf<Ring>(state.rings.values)) > 1)) return x.refuse(6)
+  if (!x.asked(7, size(setOf<Ring>(state.rings.values)) > 1)) return x.refuse(7)
   form(x, keysOf(state.rings))
 }
 
 function onRejoin(x: OrderWork, peer: NodeId): void {
   const { config, state } = x
-  state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
-  if (x.asked(8, config.forgets)) {
-    state.highest = x.wrote(9, 0)
+  state.rings = x.wrote(8, dropKeys(state.rings, setOf<NodeId>([peer])))
+  if (x.asked(9, config.forgets)) {
+    state.highest = x.wrote(10, 0)
   }
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
@@ -318,21 +342,21 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { config, state } = x
   // the sender is no longer on that ring
   if (!x.asked(
-    10,
-    has(state.rings, peer) && (same(valueAt(state.rings, peer, '82:29'), ring) || config.carriesOver),
-  )) return x.refuse(10)
+    11,
+    has(state.rings, peer) && (same(valueAt(state.rings, peer, '91:29'), ring) || config.carriesOver),
+  )) return x.refuse(11)
   x.send(
     Ordered$({ kind: 'Ordered', load, from: peer }),
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '83:72'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '92:72'))).map(([n, r]) => n),
     ),
   )
 }
 
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '72:16'))
-  const ring = Ring$({ rep: min(view, '73:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '76:16'))
+  const ring = Ring$({ rep: min(view, '77:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -341,6 +365,16 @@ function form(x: OrderWork, view: SortedSet<NodeId>): void {
     x.send(Formed$({ kind: 'Formed', ring, along, members: view }), n)
   }
   state.rings = x.wrote(1, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n2 => [n2, ring] as const))))
+  grantAuthority(x)
+}
+
+function grantAuthority(x: OrderWork): void {
+  const { config, state } = x
+  // no ring gains authority
+  if (!x.asked(2, config.grantsAuthority && size(toSet(valuesOf(state.rings))) === 1)) return
+  for (const [n, ring] of pairs(state.rings)) {
+    x.send(Unrivalled$({ kind: 'Unrivalled', ring }), n)
+  }
 }
 
 const settingsOfOrder: Settings<OrderConfig> = {
@@ -349,27 +383,30 @@ const settingsOfOrder: Settings<OrderConfig> = {
     { name: 'before', shape: { kind: 'int' }, optional: true },
     { name: 'forgets', shape: { kind: 'bool' }, optional: true },
     { name: 'carriesOver', shape: { kind: 'bool' }, optional: true },
+    { name: 'grantsAuthority', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     before: () => 0,
     forgets: () => false,
     carriesOver: () => false,
+    grantsAuthority: () => false,
   },
   requires: [],
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 72, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 78, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 49, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 51, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 52, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 55, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
-  /* 6 */ { kind: 'when', file, line: 61, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
-  /* 7 */ { kind: 'assign', file, line: 66, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 8 */ { kind: 'if', file, line: 67, column: 8, text: 'config.forgets' },
-  /* 9 */ { kind: 'assign', file, line: 67, column: 25, text: 'highest := 0', field: 'highest' },
-  /* 10 */ { kind: 'when', file, line: 82, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
+  /* 0 */ { kind: 'assign', file, line: 76, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 82, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 86, column: 10, text: 'config.grantsAuthority and size(toSet(values(rings))) == 1', reason: 'no ring gains authority' },
+  /* 3 */ { kind: 'when', file, line: 53, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 4 */ { kind: 'assign', file, line: 55, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 5 */ { kind: 'if', file, line: 56, column: 8, text: 'others != {}' },
+  /* 6 */ { kind: 'when', file, line: 59, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
+  /* 7 */ { kind: 'when', file, line: 65, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
+  /* 8 */ { kind: 'assign', file, line: 70, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 9 */ { kind: 'if', file, line: 71, column: 8, text: 'config.forgets' },
+  /* 10 */ { kind: 'assign', file, line: 71, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 11 */ { kind: 'when', file, line: 91, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -389,7 +426,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | IsolateParent | Reunite,
   emits: never,
-  messages: Rejoin | Carry | Formed | Ordered,
+  messages: Rejoin | Carry | Formed | Unrivalled | Ordered,
 }> = {
   kind: 'machine',
   name: 'Order',
@@ -401,7 +438,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   timers: [],
   receives: [RejoinShape, CarryShape],
   hears: [LostShape, IsolateParentShape, ReuniteShape],
-  sends: [FormedShape, OrderedShape],
+  sends: [FormedShape, UnrivalledShape, OrderedShape],
   emits: [],
   sites: sitesOfOrder,
   rules: rulesOfOrder,
@@ -457,6 +494,7 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
+    .with('Unrivalled', () => (x, { body }) => onUnrivalled(x, body as Unrivalled))
     .with('Straggle', () => x => onStraggle(x))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -511,7 +549,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '132:17') - 1, '132:17'),
+    expected: int(int(2 * config.quorum, '141:17') - 1, '141:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -521,6 +559,10 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
       from: self,
     }))
   }
+}
+
+function onUnrivalled(x: OrderPortWork, { ring }: Unrivalled): void {
+  x.emit(AuthorityChanged$({ kind: 'AuthorityChanged', ring, mayAct: true }))
 }
 
 function onStraggle(x: OrderPortWork): void {
@@ -548,11 +590,11 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 108, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 122, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 125, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 135, column: 8, text: 'self in config.stragglers' },
+  /* 0 */ { kind: 'if', file, line: 117, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 131, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 134, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 144, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -568,8 +610,8 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
 /** A parent's interface to the sequencer. It emits the signals of Totem and votequorum. */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: ParentMulticast | Multicast | Straggle,
-  emits: ParentDeliver | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
-  messages: Ordered | Formed | Rejoin | Carry,
+  emits: ParentDeliver | Deliver | Transitional | Regular | QuorumChanged | SyncDone | AuthorityChanged | Straggling,
+  messages: Ordered | Formed | Unrivalled | Rejoin | Carry,
 }> = {
   kind: 'machine',
   name: 'OrderPort',
@@ -579,7 +621,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   phases: [],
   state: rulesOfOrderPort.state,
   timers: [],
-  receives: [OrderedShape, FormedShape],
+  receives: [OrderedShape, FormedShape, UnrivalledShape],
   hears: [ParentMulticastShape, MulticastShape, StraggleShape],
   sends: [RejoinShape, CarryShape],
   emits: [
@@ -589,6 +631,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
     RegularShape,
     QuorumChangedShape,
     SyncDoneShape,
+    AuthorityChangedShape,
     StragglingShape,
   ],
   sites: sitesOfOrderPort,
@@ -636,7 +679,7 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
 
 function onSendNote(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '151:13'))
+  state.said = x.wrote(0, int(state.said + 1, '161:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -647,7 +690,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 151, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 161, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -755,12 +798,12 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 170, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
-  /* 1 */ { kind: 'assign', file, line: 171, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 174, column: 21, text: 'comesLater(get(reached, node), sequence)' },
-  /* 3 */ { kind: 'assign', file, line: 175, column: 5, text: 'reached[node] := sequence', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 177, column: 22, text: 'reached := reached - { node }', field: 'reached' },
-  /* 5 */ { kind: 'assign', file, line: 178, column: 27, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 180, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 181, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 184, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 185, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 187, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 5 */ { kind: 'assign', file, line: 188, column: 27, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -861,9 +904,9 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 187, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 189, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 2 */ { kind: 'assign', file, line: 190, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 199, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 200, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -996,18 +1039,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 212, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 214, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 215, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 218, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 220, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 220, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 223, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 226, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 228, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 231, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 232, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 233, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 222, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 224, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 225, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 228, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 230, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 230, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 233, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 236, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 238, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 241, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 242, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 243, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1091,7 +1134,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 247, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 257, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {

@@ -3,7 +3,7 @@
 use cluster/properties: SoundPlans, ActiveOnce
 use cluster/models/abstract-ring: DaemonExited, Part
 use cluster/models/remote: RemoteRules
-use cluster/models/remote-world: OnSatellite
+use cluster/models/remote-world: OnSatellite, withSatellite
 
 /// Both halves have quorum, and reach the satellite. The device may take longer than the grace period, and either half may win.
 model RemotePairSplits of RemoteRules {
@@ -17,4 +17,20 @@ model RemotePairSplits of RemoteRules {
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.up and m.Controller.members == { m.id } and m.Controller.idle and m.open
   expect holds, distinct 10_611
+}
+
+/// The same with parents that serve the satellite only after they have fenced the other half.
+model RemotePairWaits of RemotePairSplits {
+  nodes members { Adopter { awaitsAuthority: true } }
+  expect holds
+}
+
+/// The satellite's parent is cut off from two other nodes, and could be quorate alone. The two have no authority until they have fenced it.
+model RemoteRivalMinority of RemotePairWaits {
+  nodes members: 3 { RoomPort { all: 3 }, Controller { initial: withSatellite(3) }, Console { base: withSatellite(3) } }
+  world {
+    operator Part(alone in { 3 }) at room <= 1
+  }
+  sometimes adopted: exists m in members: m.up and size(m.Controller.members) == 2 and m.Controller.idle and m.open
+  expect holds
 }

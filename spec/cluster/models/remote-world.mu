@@ -4,7 +4,7 @@
 use policy/ocf: taskStart, taskStop
 use policy/state: unknown
 use totem/types: Ring, Regular
-use votequorum/messages: QuorumChanged
+use votequorum/messages: QuorumChanged, AuthorityChanged
 use satellite/satellite: Attached, Detached, Linked, Unlinked, SequenceNumber
 use cluster/controller: Controller, ReadyToExit
 use cluster/messages: Cluster, RunAgent
@@ -65,15 +65,31 @@ signal Isolate
 signal Reconnect
 
 machine Adopter {
+  config {
+    /// Whether it adopts the satellite only with authority, as `Parent` does after release 0.7.0.
+    awaitsAuthority: bool = false
+  }
   state {
+    lacksAuthority: bool = false
     formed: Ring = Ring(rep: self, seq: 0)
     chosen: bool = false
     open: bool = false
   }
-  on Regular(ring) { formed := ring }
+  on Regular(ring) {
+    formed := ring
+    lacksAuthority := config.awaitsAuthority
+  }
+  on AuthorityChanged(mayAct) {
+    when config.awaitsAuthority else "quorum alone decides"
+    lacksAuthority := not mayAct
+    knock()
+  }
+  routine knock() {
+    if chosen and not open and not lacksAuthority { send Knock(ring: formed) to outpost }
+  }
   on QuorumChanged(quorate, members) {
     chosen := quorate and self == min(members)
-    if chosen and not open { send Knock(ring: formed) to outpost }
+    knock()
     when open and not chosen else "the connection need not be closed"
     send Closed to outpost
     close()
@@ -85,7 +101,7 @@ machine Adopter {
   }
   on Listening {
     close()
-    if chosen { send Knock(ring: formed) to outpost }
+    knock()
   }
   on Replaced { close() }
   on Gone(peer) {

@@ -5,7 +5,7 @@ use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
 use cluster/models/remote-fencing: RemoteFencedAcrossRings, RemoteFencedAgain, RemoteFencedOnce
 use cluster/models/remote-recovery: RemoteSettles
-use cluster/models/remote-splits: RemotePairSplits
+use cluster/models/remote-splits: RemotePairSplits, RemoteRivalMinority
 use cluster/remote-nodes: RemoteNodes
 use cluster/models/remote: RemoteFormerParent, RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned,
   RemoteReturnsAfterOrder, RemoteUnrelated
@@ -104,4 +104,10 @@ mutant RemoteNeverSettles of RemoteExecutor on RemoteSettles {
 mutant RemoteForgetsPromises of RemoteExecutor on RemoteSettles {
   change `if promisedStops != {} {` to `if false {`
   caught by keptOrTakenBack
+}
+
+/// A partition fences a satellite that it could not serve yet.
+mutant RemoteFencedUnserved of Controller on RemoteRivalMinority {
+  change `actions := withoutUnservedSatellites(actions)` to ``
+  caught by untouched
 }

@@ -45,10 +45,10 @@ model SatellitesStaleTable of SatelliteRules {
   expect holds, distinct 184_413
 }
 
-/// Two partitions have quorum, as with `two_node`. The first delivers a satellite's messages, but the satellite does not get them back.
+/// Two partitions without a CIB have quorum, as with `two_node`. The first delivers a satellite's messages, but the satellite does not get them back.
 /// The second adopts it, and cannot tell this run from a crash of the first parent, after which it must deliver the messages without a
 /// gap. So the two partitions cannot have one order.
-model SatellitesTwoOrders of SatellitesRivals {
+model SatellitesUnfencedPair of SatellitesRivals {
   world {
     crashes <= 0
     operator SendNote at { 3 } <= 3
@@ -61,8 +61,16 @@ model SatellitesTwoOrders of SatellitesRivals {
   expect violated unbroken
 }
 
+/// The same pair with a CIB. A half serves satellites only when the other has been fenced, so there is one order.
+model SatellitesTwoOrders of SatellitesUnfencedPair {
+  nodes parents { Parent { hasCib: true } }
+  nodes order { grantsAuthority: true }
+  world { crashes <= 1 }
+  expect holds, distinct 99_384
+}
+
 /// The satellite has got one of its messages back from the first partition, which shows the second that its table is behind.
-model SatellitesAhead of SatellitesTwoOrders {
+model SatellitesAhead of SatellitesUnfencedPair {
   within shown: 2.Parent.ring.seq == 1 or 3.said == 3 and size(3.outbox) < 3 and 1.index == 8
   expect holds, distinct 81_449
 }

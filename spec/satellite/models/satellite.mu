@@ -3,7 +3,7 @@
 
 use totem/recording: Unrecorded
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
-use votequorum/messages: QuorumChanged, RingQuorum
+use votequorum/messages: QuorumChanged, RingQuorum, AuthorityChanged
 use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded
 use satellite/parent: Parent
 use satellite/messages: Ownership, ParentMessage, ParentMulticast, ParentDeliver, parentOf
@@ -18,6 +18,8 @@ message Ordered(load: Load, from: Node)
 message Rejoin
 /// From the sequencer: a new ring. `along` is the receiver's transitional configuration.
 message Formed(ring: Ring, along: set<Node>, members: set<Node>)
+/// From the sequencer: every parent outside this ring is down, so it has no rival.
+message Unrivalled(ring: Ring)
 
 /// A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
 signal IsolateParent as "Part"(alone: Node)
@@ -36,6 +38,8 @@ machine Order {
     forgets: bool = false
     /// A multicast that its ring has not ordered is delivered on the sender's present ring, and not dropped.
     carriesOver: bool = false
+    /// The parents have a CIB, and a crash counts as a fencing.
+    grantsAuthority: bool = false
   }
   durable {
     highest: int = config.before
@@ -49,7 +53,7 @@ machine Order {
     when peer in keys(rings) else "it is no parent"
     let others = { n for n, r in rings where r == rings[peer] } - { peer }
     rings := rings - { peer }
-    if others != {} { form(others) }
+    if others != {} { form(others) } else { grantAuthority() }
   }
   on IsolateParent(alone) {
     when size(keys(rings)) > 1 else "there is no other parent"
@@ -76,6 +80,11 @@ machine Order {
       send Formed(ring, along: along, members: view) to n
     }
     rings := rings + { n: ring for n in view }
+    grantAuthority()
+  }
+  routine grantAuthority() {
+    when config.grantsAuthority and size(toSet(values(rings))) == 1 else "no ring gains authority"
+    for n, ring in rings { send Unrivalled(ring) to n }
   }
 
   on Carry(ring, load) from peer {
@@ -134,6 +143,7 @@ machine OrderPort {
     emit SyncDone(ring)
     if self in config.stragglers { emit ParentDeliver(Claim({}), from: self) }
   }
+  on Unrivalled(ring) { emit AuthorityChanged(ring, mayAct: true) }
   on Straggle {
     emit Straggling(now: true)
     emit ParentDeliver(Claim({}), from: self)

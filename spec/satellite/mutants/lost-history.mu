@@ -1,7 +1,8 @@
 /// Faults in the handling of messages that another ring has delivered.
 
 use satellite/parent: Parent
-use satellite/models/lost-history: SatellitesResent, SatellitesStaleTable, SatellitesAhead, SatellitesRedelivered
+use satellite/models/lost-history: SatellitesResent, SatellitesStaleTable, SatellitesAhead, SatellitesTwoOrders,
+  SatellitesRedelivered
 
 /// Restarted parents deliver what a satellite had sent before, at a second place in the order.
 mutant OrdersTwice of Parent on SatellitesResent {
@@ -25,4 +26,10 @@ mutant TrustsStaleTable of Parent on SatellitesStaleTable {
 mutant DropsSilently of Parent on SatellitesRedelivered {
   change `rejoinLocally(satellite, processes) return` to `return`
   caught by alike
+}
+
+/// Each half of a pair serves satellites as soon as it has quorum, as up to 0.7.0.
+mutant ServesWithoutAuthority of Parent on SatellitesTwoOrders {
+  change `lacksAuthority := config.hasCib` to `lacksAuthority := false`
+  caught by unbroken
 }

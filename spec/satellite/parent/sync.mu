@@ -3,7 +3,7 @@
 /// is quorate, and `Idle` otherwise.
 
 use totem/types: GroupPid, SyncDone, Deliver, Straggling, Transitional, Regular
-use votequorum/messages: QuorumChanged
+use votequorum/messages: QuorumChanged, AuthorityChanged
 use satellite/satellite: precedes
 use satellite/event-log: processesOf, withProcesses, countUpTo
 use satellite/placement: unlimited
@@ -27,6 +27,7 @@ part of Parent {
     index := unsynchronised
     inTransitional := false
     listed := {}
+    lacksAuthority := config.hasCib
     beginSync()
   }
 
@@ -36,6 +37,7 @@ part of Parent {
     lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()
     round := index
     reportedParents := None
+    reportWaits := false
     reports := {}
     awaited := {}
     source := None
@@ -46,19 +48,27 @@ part of Parent {
     abandonRequests()
   }
 
-  /// The report follows the synchronisation of services, so that votequorum has decided for this ring.
+  /// The report follows the synchronisation of services, so that votequorum has decided for this ring. A quorate parent also waits for
+  /// authority. It keeps its sessions meanwhile, whereas a report without quorum would end them on every new ring.
   on SyncDone(ring: done) {
     when done == ring else "the message belongs to an earlier ring"
     round := 0
+    reportWaits := true
+    reportWhenDecided()
+  }
+  routine reportWhenDecided() {
+    when reportWaits and not (quorate and lacksAuthority) else "no report is due"
+    reportWaits := false
     sendReport()
   }
+  fn mayServe(): bool = quorate and not lacksAuthority
 
   /// Multicasts the summary of this parent's state.
   routine sendReport() {
     reportedParents := Some(config.parents)
     let most = get(config.parents, self) ?? (if config.parents == {} then unlimited else 0)
     let summary = SyncReport(
-      quorate: quorate,
+      quorate: mayServe(),
       at: at,
       intact: intact,
       lastEventAt: lastEventAt,
@@ -72,9 +82,21 @@ part of Parent {
 
   on QuorumChanged(quorate: now, quorum: needed, expected) {
     blockingVotes := min(needed, expected - needed + 1)
-    when now != quorate else "the quorum state is unchanged"
+    let before = mayServe()
     quorate := now
-    if reportedParents is Some(_) { emit ParentMulticast(ParentQuorum(now)) }
+    reviewService(before)
+  }
+  on AuthorityChanged(ring: its, mayAct) {
+    when config.hasCib and its == ring else "quorum alone decides, or the ring has ended"
+    let before = mayServe()
+    lacksAuthority := not mayAct
+    reviewService(before)
+  }
+  routine reviewService(before: bool) {
+    if reportedParents is Some(_) and mayServe() != before {
+      emit ParentMulticast(ParentQuorum(mayServe()))
+    }
+    reportWhenDecided()
   }
 
   /// Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
