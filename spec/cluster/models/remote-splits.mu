@@ -19,6 +19,12 @@ model RemotePairSplits of RemoteRules {
   expect holds, distinct 10_611
 }
 
+/// The same on a ring that decides as release 0.7.0 does, without the rule of authority.
+model RemotePairSplitsBefore of RemotePairSplits {
+  nodes members { Replicator { protocol: 11 } }
+  expect holds
+}
+
 /// The same with parents that serve the satellite only after they have fenced the other half.
 model RemotePairWaits of RemotePairSplits {
   nodes members { Adopter { awaitsAuthority: true } }

@@ -5,7 +5,7 @@ use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
 use cluster/models/remote-fencing: RemoteFencedAcrossRings, RemoteFencedAgain, RemoteFencedOnce
 use cluster/models/remote-recovery: RemoteSettles
-use cluster/models/remote-splits: RemotePairSplits, RemoteRivalMinority
+use cluster/models/remote-splits: RemotePairSplits, RemotePairSplitsBefore, RemoteRivalMinority
 use cluster/remote-nodes: RemoteNodes
 use cluster/models/remote: RemoteFormerParent, RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned,
   RemoteReturnsAfterOrder, RemoteUnrelated
@@ -83,7 +83,7 @@ mutant ObeysEarlierSession of RemoteExecutor on RemoteFormerParent {
 }
 
 /// Each half of a pair fences the satellite that follows the other half.
-mutant RemoteFencedWithRival of Controller on RemotePairSplits {
+mutant RemoteFencedWithRival of Controller on RemotePairSplitsBefore {
   change `fencingRivalsFirst(steps, input.cluster)` to ``
   caught by untouched
 }

@@ -24,13 +24,15 @@ const config = (from: CorosyncConf, machine: string): Record<string, unknown> =>
 describe('a configuration', () => {
   test('gives the machines every field that they have, and no others', () => {
     const given = machineConfigs(conf('')) as Readonly<Record<string, Readonly<Record<string, unknown>>>>
-    // These have the spec's default, or are set by `withBackgroundWork`.
+    // These have the spec's default, or are set by `withBackgroundWork` or `configureNode`.
     for (const machine of corosync.machines)
       expect(Object.keys(given[machine.name] ?? {}).sort()).toEqual(
         machine.config
           .filter(
             one =>
-              !['renewAt', 'reserve', 'queues', 'stallLimit', 'queueBytes', 'awaitsSaves', 'opens'].includes(one.name),
+              !['renewAt', 'reserve', 'queues', 'stallLimit', 'queueBytes', 'awaitsSaves', 'opens', 'hasCib'].includes(
+                one.name,
+              ),
           )
           .map(field => field.name)
           .sort(),

@@ -11,7 +11,7 @@ const { machineOf } = await shipped()
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec
 type Any = Named & Record<string, any>
 
-/** The group "g" on node 1, with the filter above it; what it multicasts comes back when `echo` is called. */
+/** The group "g" on node 1, with the filter above it; what it multicasts comes back when `echo` is called, and is stable at once. */
 function service(underWay = 10_000, group: string | null = 'g') {
   const made = configureNode({ name: 'Views', machines: [machineOf('Views'), machineOf('ViewFilter')] }, 1, {
     Views: { group, underWay, opens: true },
@@ -26,7 +26,15 @@ function service(underWay = 10_000, group: string | null = 'g') {
     state = step.state
     const emitted = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal as Any] : []))
     sent.push(...emitted.filter(one => one.kind === 'Multicast').map(one => one.payload))
-    return emitted.filter(one => one.kind !== 'Multicast' && one.kind !== tags.ExchangeDecided)
+    const stable = emitted.flatMap(one =>
+      one.kind === 'AwaitStability'
+        ? run({ kind: 'signal', signal: rec({ kind: 'MessagesStable', ring: one.ring }) })
+        : [],
+    )
+    return [
+      ...emitted.filter(one => !['Multicast', 'AwaitStability', tags.ExchangeDecided].includes(one.kind)),
+      ...stable,
+    ]
   }
   const take = (signal: Named) => run({ kind: 'signal', signal })
   const sendSignal = (payload: Value, from: number) => take(rec({ kind: 'Deliver', payload, from }))
