@@ -414,7 +414,7 @@ import {
   underDeadman,
   withoutTicket,
 } from '../cluster/ticket-loss.ts'
-import { type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
+import { type FencingDue, FencingDueShape, type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
 import { $hashes } from '../hashes.ts'
 import {
   type Cib,
@@ -598,6 +598,7 @@ const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const Dismiss$ = maker<Directive>('kind')
 const FencedAlive$ = maker<FencedAlive>('kind')
+const FencingDue$ = maker<FencingDue>('kind', 'ring', 'nodes')
 const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
 const PseudoAction$ = maker<StepCommand>('kind')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
@@ -1353,7 +1354,7 @@ function onStartupTimeout(x: ControllerWork): void {
   // only the member with the lowest id sends this
   if (!x.asked(
     345,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:244:18'),
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:245:18'),
   )) return x.refuse(345)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
@@ -1789,11 +1790,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:71:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:78:13')
   setHostState(
     x,
     h,
-    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:72:30'), theirs),
+    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:79:30'), theirs),
   )
   reconcileRoles(x, setOf<NodeId>([node]))
   finish(
@@ -1817,17 +1818,17 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
   if (!x.asked(400, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(400)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:85:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
-  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:88:28')))
+  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
       401,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:90:23'),
-          'spec/cluster/controller/satellites.mu:90:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:97:23'),
+          'spec/cluster/controller/satellites.mu:97:17',
         ),
       ) ===
         h,
@@ -2559,6 +2560,7 @@ function updateQuorum(x: ControllerWork): void {
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
+  reportFencingDue(x)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -3032,6 +3034,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
+/** Tells the groups with views for which nodes they must wait. (spec/cluster/controller/fencing.mu) */
+function reportFencingDue(x: ControllerWork): void {
+  const { state } = x
+  x.emit(FencingDue$({ kind: 'FencingDue', ring: state.ring, nodes: without(awakeNodes(x), state.members) }))
+}
+
 /** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/fencing.mu) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
@@ -3039,10 +3047,10 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   if (!x.asked(
     119,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:152:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:155:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:154:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:157:13')
   finish(
     x,
     setOf<number>(
@@ -3071,7 +3079,7 @@ function reportFenced(x: ControllerWork): void {
     setHostState(
       x,
       h,
-      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:172:32')),
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:175:32')),
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
@@ -3281,6 +3289,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   }
   probeInherited(x)
   awaitSatellites(x, size(changed) !== 0)
+  reportFencingDue(x)
   afterEvent(x)
 }
 
@@ -3303,22 +3312,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       149,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:134:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:135:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
-        'spec/cluster/controller/requests.mu:135:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:136:36'),
+        'spec/cluster/controller/requests.mu:136:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:138:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:136:9',
+          'spec/cluster/controller/requests.mu:137:9',
         ),
       })
     } else if (x.asked(150, has(keysOf(state.reports), n))) {
@@ -3327,10 +3336,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:142:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:142:48').own,
           ),
-          'spec/cluster/controller/requests.mu:141:9',
+          'spec/cluster/controller/requests.mu:142:9',
         ),
       })
     }
@@ -3343,7 +3352,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:147:50')] as const
           ),
         ),
       ),
@@ -3388,8 +3397,8 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 }
 
 /**
- * A ring node is about to count as fenced. If it was a rival (see `cluster/planner/rivals`), the missing satellites may have followed
- * it. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
+ * A ring node is about to count as fenced. If it was a rival, the missing satellites get a new grace period. They may have followed a
+ * rival of release 0.7.0. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
  * (spec/cluster/controller/satellites.mu)
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
@@ -3399,12 +3408,12 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   // it was no rival
   if (!x.asked(
     156,
-    has(rivalsIn(cluster), node) &&
+    has(union(rivals(x), rivalsIn(cluster)), node) &&
       !isClean(
         itemAt(
           cluster.cib.nodes,
-          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:55:70'),
-          'spec/cluster/controller/satellites.mu:55:52',
+          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:81'),
+          'spec/cluster/controller/satellites.mu:61:63',
         ),
       ),
   )) return
@@ -3412,7 +3421,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     without(
       setOf<NodeId>(
         pairs(state.remotes).filter(
-          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:56:61'))
+          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:63:61'))
         ).map(([h, n]) => n),
       ),
       online(x),
@@ -3422,7 +3431,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   if (!x.asked(157, size(missing) !== 0)) return // no satellite waits for its fencing
   state.held = x.wrote(158, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(159, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
+  if (x.asked(159, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3433,7 +3442,7 @@ function commandSatellite(x: ControllerWork, host: number, directive: Directive)
   if (x.asked(160, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:65:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:72:54'),
       directive,
     }))
   }
@@ -4410,6 +4419,7 @@ function advance(x: ControllerWork): void {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
+  actions = withoutUnservedSatellites(x, actions)
   requestFencing(
     x,
     merge(
@@ -4418,7 +4428,7 @@ function advance(x: ControllerWork): void {
         pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
           ([n, h2]) => [
             n,
-            requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:137:47')),
+            requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:138:47')),
           ] as const
         ),
       ),
@@ -4443,7 +4453,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:154:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:155:71').begun
       ),
   )) {
     return next
@@ -4454,7 +4464,7 @@ function takeReady(x: ControllerWork): List<number> {
 /** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(299, isFull(x, h))) {
@@ -4472,20 +4482,20 @@ function admit(x: ControllerWork, id: number): void {
 /** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:172:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:174:54'))
   for (let turn = 0; x.asked(301, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:173:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:174:5')
     if (x.asked(
       302,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:41'),
-          'spec/cluster/controller/transition.mu:175:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:41'),
+          'spec/cluster/controller/transition.mu:176:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:175:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:63'))
     }
     rest = drop(rest, 1)
   }
@@ -4504,17 +4514,17 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
     if (x.asked(
       304,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:55')) !== taskNotify,
     )) {
       state.onlyNotified = x.wrote(305, false)
     }
     state.due = x.wrote(306, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       307,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:188:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:189:39')),
     )
     state.steps = x.wrote(308, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -4526,7 +4536,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(309, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:202:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:203:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -4546,7 +4556,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:214:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:215:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -4631,7 +4641,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:294:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:295:45').action
   if (x.asked(324, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
@@ -4656,13 +4666,13 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:309:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:310:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:311:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:312:59'))
         : false,
   )
   if (x.asked(328, hostOf(step) === null || unreachable)) {
@@ -4674,7 +4684,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:318:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:319:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(331, withBegun(state.index, id, step.deed))
@@ -4961,8 +4971,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:117:24'),
-    'spec/cluster/controller/requests.mu:117:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:118:24'),
+    'spec/cluster/controller/requests.mu:118:7',
   ).name !==
     name2 &&
     !has(online(x), node) &&
@@ -4979,6 +4989,21 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
       ).map(([h, n]) => n),
     ),
   )
+}
+
+/**
+ * No parent serves satellites while the partition has rivals, so their silence proves nothing. Their grace period still ends, because
+ * transitions must resume even if a rival cannot be fenced. `RemoteRivalMinority` (cluster/models/remote-splits) checks this.
+ * (spec/cluster/controller/satellites.mu)
+ */
+function withoutUnservedSatellites(
+  x: ControllerReading,
+  actions: SortedMap<number, string>,
+): SortedMap<number, string> {
+  const { state } = x
+  return size(state.remotes) === 0 || size(rivals(x)) === 0
+    ? actions
+    : keepPairs(actions, (h, action) => !has(state.remotes, h) || action === 'on')
 }
 
 /**
@@ -5175,8 +5200,8 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:197:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:197:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:198:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:198:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -5271,8 +5296,8 @@ const sites: readonly Site[] = [
   /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
   /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 5, text: 'knowledge := {}', field: 'knowledge' },
   /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 237, column: 8, text: 'quorum()' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 252, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 252, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 5, text: 'fresh := false', field: 'fresh' },
   /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5342,12 +5367,12 @@ const sites: readonly Site[] = [
   /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
   /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
   /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
-  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 157, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 175, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 179, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 183, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
   /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
   /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
   /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
@@ -5372,18 +5397,18 @@ const sites: readonly Site[] = [
   /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
   /* 148 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 135, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 141, column: 17, text: 'n in keys(reports)' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 8, text: 'given.hosts != before.hosts' },
   /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
   /* 161 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
   /* 162 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 163 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
@@ -5520,45 +5545,45 @@ const sites: readonly Site[] = [
   /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
   /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
   /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 5, text: 'due := {}', field: 'due' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 154, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 165, column: 21, text: 'isFull(h)' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 173, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 309 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 202, column: 11, text: 'unblockedLasting() != {}' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'planned == None' },
-  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 244, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'plan.begins' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 276, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'job.task == taskStart' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'h in remotes' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'route != None' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'Some(h) == place()' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 335 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 309 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
+  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'h in remotes' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 302, column: 8, text: 'route != None' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'Some(h) == place()' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 315, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 335 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
   /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
@@ -5568,7 +5593,7 @@ const sites: readonly Site[] = [
   /* 342 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
   /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 344 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'self in keys(reports)' },
-  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 244, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
   /* 346 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
   /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
   /* 348 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
@@ -5604,8 +5629,8 @@ const sites: readonly Site[] = [
   /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
   /* 379 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
   /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 8, text: 'done and action != "on"' },
-  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 165, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
+  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 384 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 385 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
@@ -5622,14 +5647,14 @@ const sites: readonly Site[] = [
   /* 396 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
   /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
   /* 398 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
   /* 407 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
   /* 408 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
   /* 409 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
@@ -5849,6 +5874,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | FencingOrdered
     | FencedAlive
     | Drain
+    | FencingDue
     | TicketStopped
     | SatellitesExpected
     | GraceRenewed
@@ -5945,6 +5971,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     FencingOrderedShape,
     FencedAliveShape,
     DrainShape,
+    FencingDueShape,
     TicketStoppedShape,
     SatellitesExpectedShape,
     GraceRenewedShape,

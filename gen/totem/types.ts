@@ -116,6 +116,7 @@ export type GroupMessage =
  * participants, which is empty if all nodes take part.
  * - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
  * sender shuts down).
+ * - cmap: `ConfigVersion`, the sender's `totem.config_version`, during synchronisation or after it has `reloaded` its file.
  * - Models: `Note`, a numbered test message.
  *
  * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
@@ -174,6 +175,7 @@ export type Payload =
     readonly participants: SortedSet<NodeId>
     readonly message: GroupMessage
   }
+  | Rec & { readonly kind: 'ConfigVersion'; readonly version: number; readonly reloaded: boolean }
 
 /** Bytes, one character below U+0100 for each. */
 export type Bytes = string
@@ -238,6 +240,14 @@ export type Leave = Rec & { readonly kind: 'Leave' }
 
 /** Down: form a new ring with the same members, so that the services synchronise again. */
 export type RenewRing = Rec & { readonly kind: 'RenewRing' }
+
+/**
+ * Down: answer with `MessagesStable` once every member of this ring has received all messages that this node has delivered so far. If
+ * the ring ends before that is known, there is no answer.
+ */
+export type AwaitStability = Rec & { readonly kind: 'AwaitStability'; readonly ring: Ring }
+
+export type MessagesStable = Rec & { readonly kind: 'MessagesStable'; readonly ring: Ring }
 
 /** Down: multicast this payload to all members, including this node, in total order. */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
@@ -512,6 +522,10 @@ export const PayloadShape: EnumShape = {
         { name: 'message', shape: GroupMessageShape },
       ],
     },
+    {
+      name: 'ConfigVersion',
+      fields: [{ name: 'version', shape: { kind: 'int' } }, { name: 'reloaded', shape: { kind: 'bool' } }],
+    },
   ],
 }
 
@@ -600,6 +614,20 @@ export const SyncDoneShape: RecordShape = {
 export const LeaveShape: RecordShape = { kind: 'record', name: 'Leave', tag: true, fields: [] }
 
 export const RenewRingShape: RecordShape = { kind: 'record', name: 'RenewRing', tag: true, fields: [] }
+
+export const AwaitStabilityShape: RecordShape = {
+  kind: 'record',
+  name: 'AwaitStability',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
+export const MessagesStableShape: RecordShape = {
+  kind: 'record',
+  name: 'MessagesStable',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
 
 export const MulticastShape: RecordShape = {
   kind: 'record',

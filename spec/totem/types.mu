@@ -80,6 +80,7 @@ type GroupMessage =
 ///   participants, which is empty if all nodes take part.
 /// - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
 ///   sender shuts down).
+/// - cmap: `ConfigVersion`, the sender's `totem.config_version`, during synchronisation or after it has `reloaded` its file.
 /// - Models: `Note`, a numbered test message.
 ///
 /// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
@@ -105,6 +106,7 @@ type Payload =
   | KillNode(node: Node, reason: text)
   | ShutdownNode
   | OpenedMcast(group: text, participants: set<Node>, message: GroupMessage)
+  | ConfigVersion(version: int, reloaded: bool)
 
 /// Bytes, one character below U+0100 for each.
 opaque Bytes
@@ -139,6 +141,10 @@ signal SyncDone(ring: Ring)
 signal Leave
 /// Down: form a new ring with the same members, so that the services synchronise again.
 signal RenewRing
+/// Down: answer with `MessagesStable` once every member of this ring has received all messages that this node has delivered so far. If
+/// the ring ends before that is known, there is no answer.
+signal AwaitStability(ring: Ring)
+signal MessagesStable(ring: Ring)
 
 // ------------------------------------------------------------------ between the packing layer and the services
 

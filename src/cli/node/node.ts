@@ -38,7 +38,7 @@ import { protectFromLoad } from '../shared/real-time.ts'
 import { withDefaults } from './installed.ts'
 import { findLocalNode } from './local-node.ts'
 import type { NodeOptions } from './options.ts'
-import { sharedName } from './refusals.ts'
+import { sharedName, unenforcedGuard } from './refusals.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { satellitesOf } from './satellites.ts'
 import { optimiseForTraffic } from './v8-tuning.ts'
@@ -129,6 +129,8 @@ function servicesOf(options: NodeOptions, conf: CorosyncConf): Services | { read
   if (satelliteList && 'wrong' in satelliteList) return { wrong: satelliteList.wrong.join('\nmuster node: ') }
   const watchdog = watchdogOf(options, conf)
   if (watchdog && 'wrong' in watchdog) return watchdog
+  const unenforced = unenforcedGuard(conf, watchdog !== undefined)
+  if (unenforced !== undefined) return { wrong: unenforced }
   const namesake = options.cib === undefined ? undefined : sharedName(conf)
   if (namesake !== undefined) return { wrong: namesake }
   return { views, satelliteList, watchdog }
@@ -289,15 +291,15 @@ function promisesOf({ promises }: NodeOptions): Promises {
 }
 
 function viewGroups(
-  { views: groups = [], viewNodes }: NodeOptions,
+  { views: groups = [], viewNodes, earlyViews: early = false }: NodeOptions,
   conf: CorosyncConf,
 ): ViewGroups | { readonly wrong: string } {
   const wrong = groups.map(group => groupNameError(group, longestViewGroup)).find(error => error !== undefined)
   if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
-  if (viewNodes === undefined) return { groups }
+  if (viewNodes === undefined) return { groups, early }
   const participants = viewNodes.split(',').map(Number)
   const unknownId = participants.find(id => !conf.nodes.some(node => node.id === id))
-  if (unknownId === undefined) return { groups, participants }
+  if (unknownId === undefined) return { groups, participants, early }
   return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 

@@ -163,10 +163,15 @@ export function runLifeCycle(world: World): LifeCycle {
 
   /** A node that was turned away stays down until the operator tries again. */
   function awaitOperator(machine: Machine, { node }: TurnedAway): void {
-    if (node === machine.nodeid) machine.notBefore.node = world.clock.now() + retryMs
+    if (node !== machine.nodeid) return
+    machine.isTurnedAway = true
+    machine.notBefore.node = world.clock.now() + retryMs
   }
 
   world.observers.push({
+    started: ({ machine }) => {
+      machine.isTurnedAway = false
+    },
     handlerFor: ({ machine }, kind) => {
       if (kind === 'TurnedAway') return signal => awaitOperator(machine, signal as TurnedAway)
       return kind === 'Planned' && clusterAt(machine) ? signal => checkPlan(machine, signal as Planned) : undefined

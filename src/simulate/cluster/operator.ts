@@ -17,6 +17,8 @@ export interface Operator {
   readonly command: (fault: Fault, machine: Machine) => (() => void) | undefined
   /** Loads the last CIB again, on a ring that has none of its own. */
   readonly supplyCib: (machine: Machine) => void
+  /** Lowers the expected votes to those of this machine's ring. */
+  readonly overrideWait: (machine: Machine) => void
   readonly endMaintenance: (site: Site) => void
   /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too, and nothing was rolled back. */
   readonly overwrote: (site: Site, serial: number) => boolean
@@ -245,6 +247,10 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
   return {
     command,
     supplyCib: machine => void replace(machine, {}),
+    overrideWait: machine => {
+      const votes = replicatorAt(machine)?.ringVotes?.total
+      void submit(machine, 'node', `quorum expected ${votes}`, { do: 'set-expected', votes })
+    },
     endMaintenance: site => void replace(site.machines[0] as Machine, { maintenance: false }),
     overwrote: (site, serial) => {
       const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)

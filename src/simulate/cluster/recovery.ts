@@ -10,6 +10,7 @@ import {
   inMaintenance,
   isQuorate,
   isSettled,
+  membersAt,
   replicatorAt,
   ticketAt,
 } from './daemon-state.ts'
@@ -44,6 +45,7 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   supplyLostCib(world, operator)
+  overrideEndlessWait(world, witnesses)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
     one => !isIdle(world, one, sites.includes(one.site as Site)),
   )
@@ -105,6 +107,17 @@ function cannotFenceItself(machine: Machine): boolean {
   const { site } = machine
   if (site?.noQuorumPolicy !== 'suicide' || site.machines.some(isQuorate)) return false
   return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
+}
+
+/** A ring may wait for a machine that has been retired. The operator then switches that off, and does what the status says. */
+function overrideEndlessWait(world: World, { oracle, operator }: Witnesses): void {
+  const waiting = world.machines.find(one => waitsForCib(one) && oracle.mayWait(one))
+  if (!waiting || world.faults.size > 0 || operator.waiting()) return
+  const absent = waiting.site?.machines.filter(one => !membersAt(waiting)?.has(one.nodeid)) ?? []
+  // A machine that was turned away has the id of a retired one.
+  if (!absent.every(one => one.retired || one.isTurnedAway)) return
+  for (const one of absent.filter(one => one.retired)) setPower(world, one, false)
+  operator.overrideWait(waiting)
 }
 
 function waitsForCib(machine: Machine): boolean {

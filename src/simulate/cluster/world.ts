@@ -96,6 +96,8 @@ export interface Machine {
   sbd?: Sbd
   /** It is a spare, or has left the cluster for good. It neither boots nor starts a daemon. */
   retired?: boolean
+  /** Its last daemon was not admitted to the ring. */
+  isTurnedAway?: boolean
   on: boolean
   bootedAt: number
   /** When an agent other than a recurring monitor last ended. */
