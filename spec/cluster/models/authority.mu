@@ -43,6 +43,10 @@ model PairAuthority of ClusterGuarantees {
     gone after DaemonExited
     restarts
   }
+  /// Unlike `neverMissed`, this does not rely on the order of the rings' numbers.
+  always aloneWithAll:
+    forall a, b in members:
+      Replace in a.acknowledged and b.up and b.mayAct and b.replicas == { b.id } implies b.revision.epoch > 0
   always noneKeptAside: forall n in members: n.discarded == []
   within rings: forall o in room: o.highest <= 6
 }

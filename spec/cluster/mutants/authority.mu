@@ -46,7 +46,7 @@ mutant KeepsOldHeirs of Replicator on PairRestartsAlone {
 /// A node that shuts down relies on being fenced first, although its peer has recorded the shutdown.
 mutant LeavingNodeVouches of Replicator on SplitDuringShutdown {
   change `if order == RequestShutdown {` to `if order == RequestShutdown and wantsCib {`
-  caught by neverMissed
+  caught by aloneWithAll
 }
 
 /// With `no-quorum-policy=ignore`, a node that may lack changes fences the one that has them.

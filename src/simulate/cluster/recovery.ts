@@ -141,6 +141,8 @@ function isIdle(world: World, machine: Machine, checked: boolean): boolean {
   if (!checked && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
   // A node that cannot fence itself for lack of quorum makes each node that joins it do so.
   if (!checked && machine.site?.noQuorumPolicy === 'suicide') return true
+  // The fencing that it waits for may have to wait for the repair.
+  if (!checked && machine.isTurnedAway) return true
   if (units.some(unit => !keptDown(world, machine, unit) && !isRunning(machine, unit))) return false
   if (!checked || !isRunning(machine, 'node')) return true
   if (processes.get('node')?.terminating || world.clock.now() - busyAt < quietTime) return false
