@@ -2,7 +2,7 @@
 
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
-import { taskDemote, taskMonitor, taskNotify, taskStop } from '../policy/ocf.ts'
+import { taskDemote, taskMonitor, taskNotify, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
  * When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
@@ -59,12 +59,17 @@ export function isUrgent(task: string): boolean {
   return interruptsMonitors(task) || task === taskNotify
 }
 
+/** Whether a call that has not begun is withdrawn if its right ends (see `cluster/controller/withdrawals`). */
+export function isWithdrawable(task: string): boolean {
+  return task === taskStart || task === taskPromote
+}
+
 export function laneOf(task: string, interval: number): Lane {
   return task === taskMonitor ? interval > 0 ? 'Monitors' : 'Probes' : isUrgent(task) ? 'Stops' : 'Starts'
 }
 
 export function slotsPerLane(cores: number): number {
-  return int(2 * cores, '24:36')
+  return int(2 * cores, '27:36')
 }
 
 export function slotTime(lane: Lane): number {

@@ -106,6 +106,9 @@ const { delay, int, valueAt } = partialOps(file)
 /** To the runtime: a lease has expired on this node. */
 export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
 
+/** To the controller, before the ring learns of it: these leases have expired on this node, or may have. */
+export type LeasesLapsed = Rec & { readonly kind: 'LeasesLapsed'; readonly tickets: SortedSet<string> }
+
 /**
  * From the controller, whose plan holds up the ring's messages. `GrantInDoubt` answers if they may hold the end of a grant.
  */
@@ -118,6 +121,13 @@ export const LeaseExpiredShape: RecordShape = {
   name: 'LeaseExpired',
   tag: true,
   fields: [{ name: 'ticket', shape: { kind: 'text' } }],
+}
+
+export const LeasesLapsedShape: RecordShape = {
+  kind: 'record',
+  name: 'LeasesLapsed',
+  tag: true,
+  fields: [{ name: 'tickets', shape: { kind: 'set', of: { kind: 'text' } } }],
 }
 
 export const WatchGrantsShape: RecordShape = { kind: 'record', name: 'WatchGrants', tag: true, fields: [] }
@@ -135,6 +145,7 @@ const MemberReply$ = maker<ControllerMessage>('kind', 'ring', 'id', 'caller', 'a
 const GrantInDoubt$ = maker<GrantInDoubt>('kind')
 const LookAhead$ = maker<LookAhead>('kind')
 const TicketReport$ = maker<ControllerMessage>('kind', 'ring', 'grants', 'revoked')
+const LeasesLapsed$ = maker<LeasesLapsed>('kind', 'tickets')
 const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
 const TicketMembers$ = maker<ControllerMessage>('kind', 'ring', 'hosted', 'managed')
@@ -361,6 +372,9 @@ function onSynchronized(x: LeasesWork): void {
 function onClockStepped(x: LeasesWork): void {
   const { state } = x
   state.unrenewed = x.wrote(43, setOf<string>(pairs(state.held).filter(([t, g]) => g.leased).map(([t, g]) => t)))
+  if (x.asked(44, size(state.unrenewed) !== 0)) {
+    x.emit(LeasesLapsed$({ kind: 'LeasesLapsed', tickets: state.unrenewed }))
+  }
   reportDoubts(x)
 }
 
@@ -369,22 +383,22 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
   matched: {
     if (msg.kind === 'Holds') {
       const { ring, grants: theirs, revoked: theirRevocations } = msg
-      if (x.asked(44, same(ring, state.position.ring))) {
+      if (x.asked(45, same(ring, state.position.ring))) {
         mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
-      if (x.asked(45, same(ring2, state.position.ring))) {
+      if (x.asked(46, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, place]]))
         break matched
       }
     }
     if (msg.kind === 'LeasesDoubted') {
       const { ring: ring3, tickets } = msg
-      if (x.asked(46, same(ring3, state.position.ring))) {
-        state.doubtedLeases = x.wrote(47, union(state.doubtedLeases, tickets))
+      if (x.asked(47, same(ring3, state.position.ring))) {
+        state.doubtedLeases = x.wrote(48, union(state.doubtedLeases, tickets))
         mergeOfLeases(x, emptyMap<string, Grant>(), emptyMap<string, SequenceNumber>())
         break matched
       }
@@ -397,10 +411,10 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
 }
 
 function onSubmitRequest(x: LeasesWork, { order }: SubmitRequest): void {
-  if (!x.asked(48, order.kind === 'LeaseTicket')) return x.refuse(48) // the request is not for a lease
+  if (!x.asked(49, order.kind === 'LeaseTicket')) return x.refuse(49) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '139:5'))
+    x.arm(expires(ticket), delay(validFor, '142:5'))
   } else {}
 }
 
@@ -410,17 +424,17 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     if (order.kind === 'LeaseTicket') {
       const { ticket, validFor, standby } = order
       grant(x, ticket, standby, true)
-      if (x.asked(49, from2 !== self)) {
-        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '146:59')), '146:27'))
+      if (x.asked(50, from2 !== self)) {
+        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '149:59')), '149:27'))
       }
-      if (x.asked(50, !has(state.armed, expires(ticket)))) {
+      if (x.asked(51, !has(state.armed, expires(ticket)))) {
         expire(x, ticket)
       }
       break matched
     }
     if (order.kind === 'SetTicket') {
       const { ticket: ticket2, granted, standby: standby2 } = order
-      if (x.asked(51, granted)) {
+      if (x.asked(52, granted)) {
         grant(x, ticket2, standby2, false)
       } else {
         revoke(x, ticket2)
@@ -429,7 +443,7 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     }
     if (order.kind === 'SetTicketStandby') {
       const { ticket: ticket3, on } = order
-      if (x.asked(52, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '154:67').leased)) {
+      if (x.asked(53, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '157:67').leased)) {
         x.emit(ApplyRequest$({
           kind: 'Obey',
           order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
@@ -533,7 +547,7 @@ function mergeOfLeases(
       state.revocations,
       keepPairs(
         theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '115:92'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '118:92'), p),
       ),
     ),
   )
@@ -545,7 +559,7 @@ function mergeOfLeases(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '117:82').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '120:82').place, g.place),
         ),
       ),
     ),
@@ -556,7 +570,7 @@ function mergeOfLeases(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '120:96').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '123:96').place),
       ),
     ),
   )
@@ -578,7 +592,7 @@ function publish(x: LeasesWork): void {
 
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(16, alter(state.position, { index: int(state.position.index + 1, '163:23') }))
+  state.position = x.wrote(16, alter(state.position, { index: int(state.position.index + 1, '166:23') }))
   state.held = x.wrote(17, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   state.unrenewed = x.wrote(18, without(state.unrenewed, setOf<string>([ticket])))
   state.doubtedLeases = x.wrote(19, without(state.doubtedLeases, setOf<string>([ticket])))
@@ -591,7 +605,7 @@ function revoke(x: LeasesWork, ticket: string): void {
     20,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '172:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '175:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(21, put(state.revoked, ticket, state.position))
   }
@@ -601,7 +615,7 @@ function revoke(x: LeasesWork, ticket: string): void {
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(22, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '180:35').leased)) return
+  if (!x.asked(22, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '183:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -609,10 +623,11 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '182:76').place,
+      place: valueAt(state.held, ticket, '185:76').place,
     }),
   }))
   state.held = x.wrote(23, dropKeys(state.held, setOf<string>([ticket])))
+  x.emit(LeasesLapsed$({ kind: 'LeasesLapsed', tickets: setOf<string>([ticket]) }))
 }
 
 /** spec/cluster/ticket-members.mu */
@@ -624,7 +639,7 @@ function isHosted({ state }: LeasesReading, ticket: string): boolean {
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '128:74'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '131:74'), g.place),
   )
 }
 
@@ -644,50 +659,51 @@ const sites: readonly Site[] = [
   /* 6 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 69, column: 61, text: 'managedTickets := managedTickets - { ticket }', field: 'managedTickets' },
   /* 7 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 70, column: 49, text: 'ring == position.ring and host == self' },
   /* 8 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 75, column: 51, text: 'ring == position.ring and caller == self' },
-  /* 9 */ { kind: 'when', file, line: 95, column: 10, text: 'unrenewed != {}', reason: 'there is no doubt' },
-  /* 10 */ { kind: 'assign', file, line: 113, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
-  /* 11 */ { kind: 'assign', file, line: 116, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
-  /* 12 */ { kind: 'assign', file, line: 120, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
-  /* 13 */ { kind: 'assign', file, line: 121, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 14 */ { kind: 'assign', file, line: 122, column: 5, text: 'unrenewed := unrenewed & keys(held)', field: 'unrenewed' },
-  /* 15 */ { kind: 'assign', file, line: 123, column: 5, text: 'doubtedLeases := doubtedLeases & keys(grants)', field: 'doubtedLeases' },
-  /* 16 */ { kind: 'assign', file, line: 163, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 17 */ { kind: 'assign', file, line: 164, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 18 */ { kind: 'assign', file, line: 165, column: 5, text: 'unrenewed := unrenewed - { ticket }', field: 'unrenewed' },
-  /* 19 */ { kind: 'assign', file, line: 166, column: 5, text: 'doubtedLeases := doubtedLeases - { ticket }', field: 'doubtedLeases' },
-  /* 20 */ { kind: 'if', file, line: 172, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 21 */ { kind: 'assign', file, line: 173, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 22 */ { kind: 'when', file, line: 180, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 23 */ { kind: 'assign', file, line: 183, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 9 */ { kind: 'when', file, line: 98, column: 10, text: 'unrenewed != {}', reason: 'there is no doubt' },
+  /* 10 */ { kind: 'assign', file, line: 116, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
+  /* 11 */ { kind: 'assign', file, line: 119, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 12 */ { kind: 'assign', file, line: 123, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 13 */ { kind: 'assign', file, line: 124, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 14 */ { kind: 'assign', file, line: 125, column: 5, text: 'unrenewed := unrenewed & keys(held)', field: 'unrenewed' },
+  /* 15 */ { kind: 'assign', file, line: 126, column: 5, text: 'doubtedLeases := doubtedLeases & keys(grants)', field: 'doubtedLeases' },
+  /* 16 */ { kind: 'assign', file, line: 166, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 17 */ { kind: 'assign', file, line: 167, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 18 */ { kind: 'assign', file, line: 168, column: 5, text: 'unrenewed := unrenewed - { ticket }', field: 'unrenewed' },
+  /* 19 */ { kind: 'assign', file, line: 169, column: 5, text: 'doubtedLeases := doubtedLeases - { ticket }', field: 'doubtedLeases' },
+  /* 20 */ { kind: 'if', file, line: 175, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 21 */ { kind: 'assign', file, line: 176, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 22 */ { kind: 'when', file, line: 183, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 23 */ { kind: 'assign', file, line: 186, column: 5, text: 'held := held - { ticket }', field: 'held' },
   /* 24 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 45, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
   /* 25 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 46, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
   /* 26 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 47, column: 5, text: 'managedTickets := managedTickets + tickets', field: 'managedTickets' },
   /* 27 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 51, column: 5, text: 'hostedTickets := hostedTickets - { ticket }', field: 'hostedTickets' },
-  /* 28 */ { kind: 'assign', file, line: 53, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
-  /* 29 */ { kind: 'assign', file, line: 54, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
-  /* 30 */ { kind: 'assign', file, line: 57, column: 31, text: 'lag := waited', field: 'lag' },
-  /* 31 */ { kind: 'if', file, line: 61, column: 8, text: 'not keys(grants) subset keys(held)' },
-  /* 32 */ { kind: 'if', file, line: 63, column: 15, text: 'exists _, g in grants: not g.leased' },
-  /* 33 */ { kind: 'when', file, line: 68, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 34 */ { kind: 'when', file, line: 68, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 35 */ { kind: 'if', file, line: 69, column: 8, text: 'not granted and ticket in keys(grants)' },
-  /* 36 */ { kind: 'when', file, line: 73, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
-  /* 37 */ { kind: 'assign', file, line: 74, column: 5, text: 'revoked := {}', field: 'revoked' },
-  /* 38 */ { kind: 'assign', file, line: 75, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
-  /* 39 */ { kind: 'assign', file, line: 80, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 40 */ { kind: 'assign', file, line: 81, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 41 */ { kind: 'assign', file, line: 82, column: 5, text: 'doubtedLeases := {}', field: 'doubtedLeases' },
-  /* 42 */ { kind: 'if', file, line: 84, column: 8, text: 'held != {} or revoked != {}' },
-  /* 43 */ { kind: 'assign', file, line: 91, column: 5, text: 'unrenewed := { t for t, g in held where g.leased }', field: 'unrenewed' },
-  /* 44 */ { kind: 'where', file, line: 101, column: 58, text: 'ring == position.ring' },
-  /* 45 */ { kind: 'where', file, line: 102, column: 42, text: 'ring == position.ring' },
-  /* 46 */ { kind: 'where', file, line: 103, column: 42, text: 'ring == position.ring' },
-  /* 47 */ { kind: 'assign', file, line: 104, column: 9, text: 'doubtedLeases := doubtedLeases + tickets', field: 'doubtedLeases' },
-  /* 48 */ { kind: 'when', file, line: 138, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 49 */ { kind: 'if', file, line: 146, column: 12, text: 'from != self' },
-  /* 50 */ { kind: 'if', file, line: 147, column: 12, text: 'not armed(expires(ticket))' },
-  /* 51 */ { kind: 'if', file, line: 149, column: 49, text: 'granted' },
-  /* 52 */ { kind: 'where', file, line: 154, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
+  /* 28 */ { kind: 'assign', file, line: 55, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
+  /* 29 */ { kind: 'assign', file, line: 56, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
+  /* 30 */ { kind: 'assign', file, line: 59, column: 31, text: 'lag := waited', field: 'lag' },
+  /* 31 */ { kind: 'if', file, line: 63, column: 8, text: 'not keys(grants) subset keys(held)' },
+  /* 32 */ { kind: 'if', file, line: 65, column: 15, text: 'exists _, g in grants: not g.leased' },
+  /* 33 */ { kind: 'when', file, line: 70, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 34 */ { kind: 'when', file, line: 70, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 35 */ { kind: 'if', file, line: 71, column: 8, text: 'not granted and ticket in keys(grants)' },
+  /* 36 */ { kind: 'when', file, line: 75, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
+  /* 37 */ { kind: 'assign', file, line: 76, column: 5, text: 'revoked := {}', field: 'revoked' },
+  /* 38 */ { kind: 'assign', file, line: 77, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
+  /* 39 */ { kind: 'assign', file, line: 82, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 40 */ { kind: 'assign', file, line: 83, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 41 */ { kind: 'assign', file, line: 84, column: 5, text: 'doubtedLeases := {}', field: 'doubtedLeases' },
+  /* 42 */ { kind: 'if', file, line: 86, column: 8, text: 'held != {} or revoked != {}' },
+  /* 43 */ { kind: 'assign', file, line: 93, column: 5, text: 'unrenewed := { t for t, g in held where g.leased }', field: 'unrenewed' },
+  /* 44 */ { kind: 'if', file, line: 94, column: 8, text: 'unrenewed != {}' },
+  /* 45 */ { kind: 'where', file, line: 104, column: 58, text: 'ring == position.ring' },
+  /* 46 */ { kind: 'where', file, line: 105, column: 42, text: 'ring == position.ring' },
+  /* 47 */ { kind: 'where', file, line: 106, column: 42, text: 'ring == position.ring' },
+  /* 48 */ { kind: 'assign', file, line: 107, column: 9, text: 'doubtedLeases := doubtedLeases + tickets', field: 'doubtedLeases' },
+  /* 49 */ { kind: 'when', file, line: 141, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 50 */ { kind: 'if', file, line: 149, column: 12, text: 'from != self' },
+  /* 51 */ { kind: 'if', file, line: 150, column: 12, text: 'not armed(expires(ticket))' },
+  /* 52 */ { kind: 'if', file, line: 152, column: 49, text: 'granted' },
+  /* 53 */ { kind: 'where', file, line: 157, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -734,6 +750,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     | MemberAnswered
     | TicketsChanged
     | LeaseExpired
+    | LeasesLapsed
     | GrantInDoubt
     | LookAhead
     | ApplyRequest,
@@ -775,6 +792,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     MemberAnsweredShape,
     TicketsChangedShape,
     LeaseExpiredShape,
+    LeasesLapsedShape,
     GrantInDoubtShape,
     LookAheadShape,
     ApplyRequestShape,

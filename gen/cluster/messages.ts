@@ -27,6 +27,7 @@ import {
   type AgentResult,
   AgentResultShape,
   type Instance,
+  InstanceShape,
   type Job,
   JobShape,
   type NodeHistory,
@@ -355,6 +356,16 @@ export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg
  */
 export type RunAgent = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: RecoveryHint | null }
 
+/**
+ * From the runtime: nothing delays the agent of this start or promotion any longer. It begins only with the answer `BeginCall`.
+ */
+export type CallDue = Rec & { readonly kind: 'CallDue'; readonly job: Job }
+
+export type BeginCall = Rec & { readonly kind: 'BeginCall'; readonly job: Job }
+
+/** To the runtime: that agent must not begin, and its call has no result. */
+export type DropCall = Rec & { readonly kind: 'DropCall'; readonly job: Job }
+
 /** The result of `RunAgent`. */
 export type AgentExited = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: AgentResult }
 
@@ -519,6 +530,16 @@ export type Planned = Rec & {
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
+
+/**
+ * To the executor: drop the starts and promotions of these instances whose agents have not begun. `ActivationsWithdrawn` answers.
+ */
+export type WithdrawActivations = Rec & {
+  readonly kind: 'WithdrawActivations'
+  readonly instances: SortedSet<Instance>
+}
+
+export type ActivationsWithdrawn = Rec & { readonly kind: 'ActivationsWithdrawn'; readonly jobs: SortedSet<Job> }
 
 /** From the executor: the result of an operation. */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: AgentResult }
@@ -1054,6 +1075,27 @@ export const RunAgentShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } }],
 }
 
+export const CallDueShape: RecordShape = {
+  kind: 'record',
+  name: 'CallDue',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const BeginCallShape: RecordShape = {
+  kind: 'record',
+  name: 'BeginCall',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const DropCallShape: RecordShape = {
+  kind: 'record',
+  name: 'DropCall',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
 export const AgentExitedShape: RecordShape = {
   kind: 'record',
   name: 'Ended',
@@ -1298,6 +1340,20 @@ export const CancelRecurringShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }],
 }
 
+export const WithdrawActivationsShape: RecordShape = {
+  kind: 'record',
+  name: 'WithdrawActivations',
+  tag: true,
+  fields: [{ name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+}
+
+export const ActivationsWithdrawnShape: RecordShape = {
+  kind: 'record',
+  name: 'ActivationsWithdrawn',
+  tag: true,
+  fields: [{ name: 'jobs', shape: { kind: 'set', of: JobShape } }],
+}
+
 export const FinishedShape: RecordShape = {
   kind: 'record',
   name: 'Finished',
@@ -1440,7 +1496,7 @@ export function isPerishable(order: ClusterRequest): boolean {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '411:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '419:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1480,8 +1536,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '431:44'), valueAt(written, n, '431:64')),
-          '431:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '439:44'), valueAt(written, n, '439:64')),
+          '439:5',
         ),
       }),
     })

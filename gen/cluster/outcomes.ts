@@ -431,6 +431,13 @@ export function withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
   )
 }
 
+/** Removes the entry of an action that has never begun. */
+export function withoutPendingOperation(own: NodeHistory, job: Job): NodeHistory {
+  const entries = outcomesOf(own, job)
+  const kept = new List<OpHistoryEntry>(entries.items.filter(o => !tracks(o, job)))
+  return same(kept, entries) ? own : withOutcomes(own, job, kept)
+}
+
 /**
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
  * way therefore counts as one failure, and its recovery is reported.
@@ -455,11 +462,11 @@ export function isNewFailure(own: NodeHistory, job: Job, ending: AgentResult): b
         List.of<number>(0),
         new List<number>(
           indices(all).items.filter(
-            i => isActionEntry(itemAt(all, i, '212:60')) && itemAt(all, i, '212:72').status !== statusPending
+            i => isActionEntry(itemAt(all, i, '219:60')) && itemAt(all, i, '219:72').status !== statusPending
           ),
         ),
       ),
-      '212:5',
+      '219:5',
     ),
   )
   return failed(job, ending) && !since.items.some(o => isOfMonitor(o, job) && showsFailure(o))
@@ -595,7 +602,7 @@ export function withParametersSettled(history: History, result: OpHistoryEntry):
     return history2
   }
   const change: ParameterChange = (result.task === taskCompare && includes(indices(comparisons), result.code)
-    ? itemAt(comparisons, result.code, '316:80')
+    ? itemAt(comparisons, result.code, '323:80')
     : showsFailure(result) ? 'Restarting' : 'Same') as ParameterChange
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
@@ -620,7 +627,7 @@ export function withFailureCompared(history: History, result: OpHistoryEntry): H
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
  */
 export function withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: boolean): NodeHistory {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '333:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '340:16')
   const now = FailCountEntry$({
     name: job.name,
     number: job.number,
@@ -743,16 +750,16 @@ export function withoutMonitor(own: NodeHistory, job: Job): NodeHistory {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '417:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '424:79')))),
         ),
-        '417:24',
+        '424:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '421:27').latest &&
-    itemAt(current, 1, '421:56').status === statusDone &&
-    !showsFailure(itemAt(current, 1, '421:109'))
+    itemAt(current, 0, '428:27').latest &&
+    itemAt(current, 1, '428:56').status === statusDone &&
+    !showsFailure(itemAt(current, 1, '428:109'))
   const kept = new List<OpHistoryEntry>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,

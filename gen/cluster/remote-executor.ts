@@ -17,7 +17,8 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { afterCleanup } from '../cluster/cleanup.ts'
+import { isWithdrawable } from '../cluster/agent-order.ts'
+import { afterCleanup, instanceOf } from '../cluster/cleanup.ts'
 import {
   type HintSupplied,
   HintSuppliedShape,
@@ -27,6 +28,8 @@ import {
   SettlingOrderedShape,
 } from '../cluster/executor.ts'
 import {
+  type ActivationsWithdrawn,
+  ActivationsWithdrawnShape,
   type CancelRecurring,
   CancelRecurringShape,
   type Drain,
@@ -41,9 +44,12 @@ import {
   InheritedShape,
   type ShutdownEscalated,
   ShutdownEscalatedShape,
+  type WithdrawActivations,
+  WithdrawActivationsShape,
   booleanValue,
 } from '../cluster/messages.ts'
 import {
+  type Instance,
   type Job,
   JobShape,
   type NodeHistory,
@@ -58,6 +64,7 @@ import {
   withUnfencedMark,
   withoutHistory,
   withoutMonitor,
+  withoutPendingOperation,
 } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import {
@@ -78,6 +85,7 @@ import {
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { $hashes } from '../hashes.ts'
 import type { History } from '../policy/cib.ts'
+import { statusPending } from '../policy/ocf.ts'
 import { type Attached, AttachedShape, type Detached, DetachedShape } from '../satellite/satellite.ts'
 
 /**
@@ -133,6 +141,7 @@ const FencedAlive$ = maker<FencedAlive>('kind')
 const SettlingOrdered$ = maker<SettlingOrdered>('kind', 'job', 'notice')
 const JobResult$ = maker<RemoteReport>('kind', 'job', 'ending')
 const ShutdownWanted$ = maker<RemoteReport>('kind')
+const WithdrawActivations$ = maker<WithdrawActivations>('kind', 'instances')
 const SendReport$ = maker<SendReport>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
@@ -223,6 +232,7 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
       .with('Working', () => (x, { body, from }) => onRequestState(x, body as RequestState, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
+    .with('ActivationsWithdrawn', () => (x, { body }) => onActivationsWithdrawn(x, body as ActivationsWithdrawn))
     .with('Direct', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => (x, { body, from }) => onRemoteCommand(x, body as RemoteCommand, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
@@ -259,37 +269,47 @@ function onStart(x: RemoteExecutorWork): void {
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
   for (const job of keysOf(probes).items) {
-    state.own = x.wrote(4, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    state.own = x.wrote(5, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
     x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
   }
 }
 
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
-  state.master = x.wrote(5, parent)
-  state.tenure = x.wrote(6, null)
-  state.holds = x.wrote(7, false)
+  state.master = x.wrote(6, parent)
+  state.tenure = x.wrote(7, null)
+  state.holds = x.wrote(8, false)
+  endCommands(x)
 }
 
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
-  state.master = x.wrote(8, null)
-  state.holds = x.wrote(9, false)
+  state.master = x.wrote(9, null)
+  state.holds = x.wrote(10, false)
+  endCommands(x)
 }
 
 function onRequestState(x: RemoteExecutorWork, { tenure: next, defined }: RequestState, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
-  if (!x.asked(11, isLater(next, state.tenure))) return x.refuse(11) // the request is from an earlier session
-  state.tenure = x.wrote(12, next)
-  state.holds = x.wrote(13, true)
+  if (!x.asked(11, state.master === peer)) return x.refuse(11) // the peer is not the current parent
+  if (!x.asked(12, isLater(next, state.tenure))) return x.refuse(12) // the request is from an earlier session
+  state.tenure = x.wrote(13, next)
+  state.holds = x.wrote(14, true)
   const changed = setOf<string>(
     pairs(defined).filter(([name2, at2]) => !same(get(state.definitions, name2), at2)).map(([name2, at2]) => name2),
   )
-  state.own = x.wrote(14, withOutdatedParameters(state.own, changed))
-  state.definitions = x.wrote(15, defined)
-  if (x.asked(16, size(state.promisedStops) !== 0)) {
+  state.own = x.wrote(15, withOutdatedParameters(state.own, changed))
+  state.definitions = x.wrote(16, defined)
+  if (x.asked(17, size(state.promisedStops) !== 0)) {
     x.send(RestartsPromised$({ kind: 'RestartsPromised', session: next, stops: state.promisedStops }), peer)
+  }
+  endCommands(x)
+}
+
+function onActivationsWithdrawn(x: RemoteExecutorWork, { jobs }: ActivationsWithdrawn): void {
+  const { state } = x
+  for (const job of jobs.items) {
+    state.own = x.wrote(18, withoutPendingOperation(state.own, job))
   }
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
@@ -300,11 +320,11 @@ function onRemoteCommand(
   peer: NodeId,
 ): void {
   const { state } = x
-  if (!x.asked(17, isCurrent(x, theirs, peer))) return x.refuse(17) // the command is not from the current session
+  if (!x.asked(19, isCurrent(x, theirs, peer))) return x.refuse(19) // the command is not from the current session
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
-    state.fatal = x.wrote(18, now)
-    state.own = x.wrote(19, withPendingOperation(state.own, job))
+    state.fatal = x.wrote(20, now)
+    state.own = x.wrote(21, withPendingOperation(state.own, job))
     x.emit(ParametersSupplied$({ kind: 'Supplied', job, call }))
     if (notice !== null) {
       x.emit(HintSupplied$({ kind: 'Noticed', job, notice }))
@@ -314,21 +334,21 @@ function onRemoteCommand(
     x.emit(Execute$({ kind: 'Execute', job, action }))
   } else if (directive.kind === 'CancelJob') {
     const { job: job2 } = directive
-    state.own = x.wrote(20, withoutMonitor(state.own, job2))
+    state.own = x.wrote(22, withoutMonitor(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (directive.kind === 'ForgiveFailures') {
     const { name: name2 } = directive
-    state.own = x.wrote(21, withFailuresCleared(state.own, name2))
+    state.own = x.wrote(23, withFailuresCleared(state.own, name2))
   } else if (directive.kind === 'ForgetHistory') {
     const { name: name3 } = directive
-    state.own = x.wrote(22, withoutHistory(state.own, name3))
+    state.own = x.wrote(24, withoutHistory(state.own, name3))
   } else if (directive.kind === 'ApplyCleanup') {
     const { cleanup, names } = directive
-    state.own = x.wrote(23, afterCleanup(state.own, cleanup, names))
+    state.own = x.wrote(25, afterCleanup(state.own, cleanup, names))
   } else if (directive.kind === 'MarkUnfenced') {
-    state.own = x.wrote(24, withUnfencedMark(state.own))
+    state.own = x.wrote(26, withUnfencedMark(state.own))
   } else {
-    if (x.asked(25, !state.resigning)) {
+    if (x.asked(27, !state.resigning)) {
       x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     }
     leave(x)
@@ -337,32 +357,32 @@ function onRemoteCommand(
 
 function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): void {
   const { self, state } = x
-  state.promisedStops = x.wrote(26, stops)
-  if (!x.asked(27, state.tenure !== null)) return x.refuse(27) // the next session begins with a full report
+  state.promisedStops = x.wrote(28, stops)
+  if (!x.asked(29, state.tenure !== null)) return x.refuse(29) // the next session begins with a full report
   const t = state.tenure
   if (t !== null) {
-    if (!x.asked(28, state.holds)) return x.refuse(28) // the next session begins with a full report
+    if (!x.asked(30, state.holds)) return x.refuse(30) // the next session begins with a full report
     x.send(RestartsPromised$({ kind: 'RestartsPromised', session: t, stops }), state.master ?? self)
   } else {}
 }
 
 function onSettleStop(x: RemoteExecutorWork, { session: theirs, job, notice }: SettleStop, peer: NodeId): void {
-  if (!x.asked(29, isCurrent(x, theirs, peer))) return x.refuse(29) // the command is not from the current session
+  if (!x.asked(31, isCurrent(x, theirs, peer))) return x.refuse(31) // the command is not from the current session
   x.emit(SettlingOrdered$({ kind: 'SettlingOrdered', job, notice }))
 }
 
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(30, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(30)
-  state.own = x.wrote(31, withAgentResult(state.own, job, ending, state.fatal))
+  if (!x.asked(32, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(32)
+  state.own = x.wrote(33, withAgentResult(state.own, job, ending, state.fatal))
   sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
 function onShutDownSatellite(x: RemoteExecutorWork): void {
   const { config, state } = x
-  state.resigning = x.wrote(32, true)
-  state.own = x.wrote(33, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  state.resigning = x.wrote(34, true)
+  state.own = x.wrote(35, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   sendReport(x, ShutdownWanted$({ kind: 'ShutdownWanted' }))
   x.arm(parting, config.parting)
   x.arm(escalation, config.escalation)
@@ -370,7 +390,7 @@ function onShutDownSatellite(x: RemoteExecutorWork): void {
 
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
-  if (x.asked(34, state.holds || size(activeIn(state.own)) !== 0)) {
+  if (x.asked(36, state.holds || size(activeIn(state.own)) !== 0)) {
     x.arm(parting, config.parting)
   } else {
     escalate(x)
@@ -381,13 +401,31 @@ function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
+/**
+ * A start or promotion may begin only in the session that has ordered it, since the satellite knows of neither quorum nor tickets.
+ * The next session begins with the report of what remains.
+ */
+function endCommands(x: RemoteExecutorWork): void {
+  const { state } = x
+  const instances = setOf<Instance>(
+    state.own.histories.items.filter(
+      h => h.outcomes.items.some(o => o.status === statusPending && isWithdrawable(o.task))
+    ).map(h => instanceOf(h)),
+  )
+  if (x.asked(0, size(instances) === 0)) {
+    sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
+  } else {
+    x.emit(WithdrawActivations$({ kind: 'WithdrawActivations', instances }))
+  }
+}
+
 /** Sends a report to the parent, if there is a valid session. */
 function sendReport(x: RemoteExecutorWork, report: RemoteReport): void {
   const { self, state } = x
-  if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
+  if (!x.asked(1, state.tenure !== null)) return // the next session begins with a full report
   const t = state.tenure
   if (t !== null) {
-    if (!x.asked(1, state.holds)) return // the next session begins with a full report
+    if (!x.asked(2, state.holds)) return // the next session begins with a full report
     x.send(SendReport$({ kind: 'Render', tenure: t, account: report }), state.master ?? self)
   } else {}
 }
@@ -400,8 +438,8 @@ function escalate(x: RemoteExecutorWork): void {
 
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
-  x.become(2, 'Dismissed')
-  state.holds = x.wrote(3, false)
+  x.become(3, 'Dismissed')
+  state.holds = x.wrote(4, false)
   x.cancel(parting)
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
@@ -424,41 +462,43 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 101, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 1 */ { kind: 'when', file, line: 101, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 175, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 4 */ { kind: 'assign', file, line: 70, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
-  /* 6 */ { kind: 'assign', file, line: 79, column: 5, text: 'session := None', field: 'tenure' },
-  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 8 */ { kind: 'assign', file, line: 83, column: 5, text: 'currentParent := None', field: 'master' },
-  /* 9 */ { kind: 'assign', file, line: 84, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 10 */ { kind: 'when', file, line: 88, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 11 */ { kind: 'when', file, line: 89, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
-  /* 12 */ { kind: 'assign', file, line: 90, column: 5, text: 'session := Some(next)', field: 'tenure' },
-  /* 13 */ { kind: 'assign', file, line: 91, column: 5, text: 'sessionValid := true', field: 'holds' },
-  /* 14 */ { kind: 'assign', file, line: 93, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 15 */ { kind: 'assign', file, line: 94, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 16 */ { kind: 'if', file, line: 95, column: 8, text: 'promisedStops != {}' },
-  /* 17 */ { kind: 'when', file, line: 109, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
-  /* 18 */ { kind: 'assign', file, line: 112, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 19 */ { kind: 'assign', file, line: 113, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 20 */ { kind: 'assign', file, line: 122, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 21 */ { kind: 'assign', file, line: 125, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 22 */ { kind: 'assign', file, line: 126, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 127, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 128, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 25 */ { kind: 'if', file, line: 130, column: 12, text: 'not shuttingDown' },
-  /* 26 */ { kind: 'assign', file, line: 137, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
-  /* 27 */ { kind: 'when', file, line: 138, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 28 */ { kind: 'when', file, line: 138, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 29 */ { kind: 'when', file, line: 142, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
-  /* 30 */ { kind: 'when', file, line: 148, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 31 */ { kind: 'assign', file, line: 149, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
-  /* 32 */ { kind: 'assign', file, line: 156, column: 5, text: 'shuttingDown := true', field: 'resigning' },
-  /* 33 */ { kind: 'assign', file, line: 157, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 34 */ { kind: 'if', file, line: 163, column: 8, text: 'sessionValid or activeIn(own) != []' },
+  /* 0 */ { kind: 'if', file, line: 113, column: 8, text: 'instances == {}' },
+  /* 1 */ { kind: 'when', file, line: 122, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 2 */ { kind: 'when', file, line: 122, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 3 */ { kind: 'assign', file, line: 195, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 4 */ { kind: 'assign', file, line: 196, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 5 */ { kind: 'assign', file, line: 74, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 6 */ { kind: 'assign', file, line: 80, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
+  /* 7 */ { kind: 'assign', file, line: 83, column: 5, text: 'session := None', field: 'tenure' },
+  /* 8 */ { kind: 'assign', file, line: 84, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 9 */ { kind: 'assign', file, line: 88, column: 5, text: 'currentParent := None', field: 'master' },
+  /* 10 */ { kind: 'assign', file, line: 89, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 11 */ { kind: 'when', file, line: 94, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 12 */ { kind: 'when', file, line: 95, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
+  /* 13 */ { kind: 'assign', file, line: 96, column: 5, text: 'session := Some(next)', field: 'tenure' },
+  /* 14 */ { kind: 'assign', file, line: 97, column: 5, text: 'sessionValid := true', field: 'holds' },
+  /* 15 */ { kind: 'assign', file, line: 99, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 16 */ { kind: 'assign', file, line: 100, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 17 */ { kind: 'if', file, line: 101, column: 8, text: 'promisedStops != {}' },
+  /* 18 */ { kind: 'assign', file, line: 116, column: 23, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
+  /* 19 */ { kind: 'when', file, line: 130, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
+  /* 20 */ { kind: 'assign', file, line: 133, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 21 */ { kind: 'assign', file, line: 134, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 22 */ { kind: 'assign', file, line: 143, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 146, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 147, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 25 */ { kind: 'assign', file, line: 148, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 26 */ { kind: 'assign', file, line: 149, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 27 */ { kind: 'if', file, line: 151, column: 12, text: 'not shuttingDown' },
+  /* 28 */ { kind: 'assign', file, line: 158, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
+  /* 29 */ { kind: 'when', file, line: 159, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 30 */ { kind: 'when', file, line: 159, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 31 */ { kind: 'when', file, line: 163, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
+  /* 32 */ { kind: 'when', file, line: 169, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 33 */ { kind: 'assign', file, line: 170, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
+  /* 34 */ { kind: 'assign', file, line: 177, column: 5, text: 'shuttingDown := true', field: 'resigning' },
+  /* 35 */ { kind: 'assign', file, line: 178, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 36 */ { kind: 'if', file, line: 184, column: 8, text: 'sessionValid or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -478,8 +518,9 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
 }
 
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
-  hears: Inherited | Attached | Detached | PromisesChanged | Finished | ShutDownSatellite,
-  emits: ShutdownEscalated
+  hears: Inherited | Attached | Detached | ActivationsWithdrawn | PromisesChanged | Finished | ShutDownSatellite,
+  emits: WithdrawActivations
+    | ShutdownEscalated
     | Drain
     | RemoteStarted
     | Execute
@@ -502,9 +543,18 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
   ],
   receives: [RequestStateShape, RemoteCommandShape, SettleStopShape],
-  hears: [InheritedShape, AttachedShape, DetachedShape, PromisesChangedShape, FinishedShape, ShutDownSatelliteShape],
+  hears: [
+    InheritedShape,
+    AttachedShape,
+    DetachedShape,
+    ActivationsWithdrawnShape,
+    PromisesChangedShape,
+    FinishedShape,
+    ShutDownSatelliteShape,
+  ],
   sends: [SendReportShape, RestartsPromisedShape],
   emits: [
+    WithdrawActivationsShape,
     ShutdownEscalatedShape,
     DrainShape,
     RemoteStartedShape,

@@ -1,7 +1,7 @@
 /// When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
 /// earlier incarnation has left running. These functions decide the exceptions, and how many actions of different resources begin at once.
 
-use policy/ocf: taskDemote, taskMonitor, taskNotify, taskStop
+use policy/ocf: taskDemote, taskMonitor, taskNotify, taskPromote, taskStart, taskStop
 
 /// Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
 /// the stop that recovers from it.
@@ -13,6 +13,9 @@ fn interruptionDelay(): duration = 500ms
 
 /// Stops and demotions may have a deadline, and they wait for notifications.
 fn isUrgent(task: text): bool = interruptsMonitors(task) or task == taskNotify
+
+/// Whether a call that has not begun is withdrawn if its right ends (see `cluster/controller/withdrawals`).
+fn isWithdrawable(task: text): bool = task == taskStart or task == taskPromote
 
 /// A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
 /// has a few slots, and an action releases its slot when it ends or after `slotTime`.

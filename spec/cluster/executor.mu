@@ -4,13 +4,17 @@
 /// The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
 /// agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.
 ///
+/// The runtime may delay a call. A start or promotion therefore asks again (`CallDue`), and can be withdrawn until then.
+///
 /// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
 /// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
 
 use policy/ocf: statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop
 use cluster/controller: ReadyToExit
 use cluster/messages: FallbackBegun, Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited,
-  SettlingRequested, CompareParameters, ParametersCompared
+  SettlingRequested, CompareParameters, ParametersCompared, ActivationsWithdrawn, BeginCall, CallDue, DropCall,
+  WithdrawActivations
+use cluster/agent-order: isWithdrawable
 use cluster/outcomes: Job, AgentResult, Instance, cancelsMonitors, comparisons, failed, sameResource
 use cluster/recovery: RecoveryHint, settlingStopsDue, recoveryHintsOn
 
@@ -32,9 +36,15 @@ fn plus(jobs: Jobs, job: Job): Jobs = withJobs(jobs, job, append(jobsOfInstance(
 fn minus(jobs: Jobs, job: Job): Jobs = withJobs(jobs, job, [j for j in jobsOfInstance(jobs, job) where j != job])
 
 machine Executor {
+  config {
+    /// Whether the runtime sends `CallDue`, as every daemon does. In most models, an agent begins with `RunAgent`.
+    callsWait: bool = false
+  }
   state {
     /// The operations that are running.
     running: Jobs = {}
+    /// The starts and promotions among them whose agents have not begun.
+    unbegun: set<Job> = {}
     /// The operations that wait for another operation of the same resource to end.
     queue: Jobs = {}
     /// The active recurring operations, whether running or between runs.
@@ -94,6 +104,7 @@ machine Executor {
       queue := plus(queue, job)
     } else {
       running := plus(running, job)
+      if config.callsWait and isWithdrawable(job.task) { unbegun := unbegun + { job } }
       emit RunAgent(job, notice: get(notices, job))
     }
   }
@@ -102,9 +113,34 @@ machine Executor {
 
   on AgentExited(job, ending) {
     when has(running, job) else "the operation is not running"
-    running := minus(running, job)
     updateAnnouncedRestarts(job, ending)
     report(job, ending)
+    endCall(job)
+  }
+
+  on CallDue(job) {
+    when has(running, job) else "the call has been withdrawn"
+    unbegun := unbegun - { job }
+    emit BeginCall(job)
+  }
+
+  on WithdrawActivations(instances) {
+    let dropped = { job for job in unbegun where instanceOfJob(job) in instances }
+    var queued: set<Job> = {}
+    for _, jobs in queue & instances {
+      queued := queued + { job for job in jobs where isWithdrawable(job.task) }
+    }
+    for job in queued { queue := minus(queue, job) }
+    emit ActivationsWithdrawn(jobs: queued + dropped)
+    for job in dropped {
+      emit DropCall(job)
+      endCall(job)
+    }
+  }
+
+  routine endCall(job: Job) {
+    running := minus(running, job)
+    unbegun := unbegun - { job }
     if first(jobsOfInstance(queue, job)) is Some(next) and jobsOfInstance(running, job) == [] {
       queue := minus(queue, next)
       run(next)

@@ -196,6 +196,13 @@ fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
   )
 }
 
+/// Removes the entry of an action that has never begun.
+fn withoutPendingOperation(own: NodeHistory, job: Job): NodeHistory {
+  let entries = outcomesOf(own, job)
+  let kept = [o for o in entries where not tracks(o, job)]
+  return if kept == entries then own else withOutcomes(own, job, kept)
+}
+
 /// Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
 /// way therefore counts as one failure, and its recovery is reported.
 fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool =

@@ -8,11 +8,15 @@
 /// started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
 
 use satellite/satellite: Attached, Detached
-use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, booleanValue
+use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive,
+  booleanValue, ActivationsWithdrawn, WithdrawActivations
+use policy/ocf: statusPending
+use cluster/agent-order: isWithdrawable
 use cluster/executor: HintSupplied, PromisesChanged, SettlingOrdered
 use cluster/outcomes: Job, NodeHistory, emptyHistory, withPendingOperation, withAgentResult, withFailuresCleared,
-  withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark, withoutMonitor
-use cluster/cleanup: afterCleanup
+  withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark, withoutMonitor,
+  withoutPendingOperation
+use cluster/cleanup: afterCleanup, instanceOf
 use cluster/peers: activeIn
 use cluster/remote-messages: RemoteSession, RemoteReport, RequestState, RemoteCommand, SendReport, RestartsPromised,
   SettleStop
@@ -78,10 +82,12 @@ machine RemoteExecutor {
     // loses its state.
     session := None
     sessionValid := false
+    endCommands()
   }
   on Detached {
     currentParent := None
     sessionValid := false
+    endCommands()
   }
 
   on RequestState(session: next, defined) from peer in Working {
@@ -93,6 +99,21 @@ machine RemoteExecutor {
     own := withOutdatedParameters(own, changed)
     definitions := defined
     if promisedStops != {} { send RestartsPromised(session: next, stops: promisedStops) to peer }
+    endCommands()
+  }
+
+  /// A start or promotion may begin only in the session that has ordered it, since the satellite knows of neither quorum nor tickets.
+  /// The next session begins with the report of what remains.
+  routine endCommands() {
+    let instances = {
+      instanceOf(h)
+      for h in own.histories
+      where exists o in h.entries: o.status == statusPending and isWithdrawable(o.task)
+    }
+    if instances == {} { sendReport(WholeState(own)) } else { emit WithdrawActivations(instances) }
+  }
+  on ActivationsWithdrawn(jobs) {
+    for job in jobs { own := withoutPendingOperation(own, job) }
     sendReport(WholeState(own))
   }
 

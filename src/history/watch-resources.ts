@@ -5,6 +5,7 @@ import type {
   Announced,
   ApplyRequest,
   Cluster,
+  DropCall,
   Planned,
   RemoteResult,
   RunAgent,
@@ -153,6 +154,13 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
         const placement = placementOf(step.node.self, job)
         placement.pending = addAction(step, step.node.self, job)
         setRole(step, step.node.self, placement, effects[job.task]?.[0], 'action')
+      },
+      DropCall: (step, { job }: DropCall) => {
+        const placement = placementOf(step.node.self, job)
+        const text = `${job.task} of ${job.name} was withdrawn before its agent began`
+        if (placement.pending) Object.assign(placement.pending, { until: step.time, text })
+        placement.pending = undefined
+        if (job.task === 'start') setRole(step, step.node.self, placement, 'stopped', 'action')
       },
       [tags.AgentExited]: (step, { job, ending }: AgentExited) => {
         const { self } = step.node

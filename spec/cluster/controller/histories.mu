@@ -9,7 +9,7 @@ use cluster/messages: Announce, CancelRecurring, Execute, Finished, booleanValue
 use cluster/migration: Route, withMigrationRoute
 use cluster/outcomes: AgentResult, Job, NodeHistory, emptyHistory, isNewFailure, mustRecord, sameResource,
   withAgentResult, withFailCountSet, withFailuresCleared, withOutdatedParameters, withPendingOperation,
-  withTransientValue, withUnfencedMark, withoutHistory, withoutMonitor
+  withTransientValue, withUnfencedMark, withoutHistory, withoutMonitor, withoutPendingOperation
 use cluster/rejoining: asSurvivor, withProbeFirst, withoutProbeFirst
 
 part of Controller {
@@ -85,6 +85,7 @@ part of Controller {
 
   /// Runs an operation on this node. Action -1 marks one that belongs to no transition.
   routine execute(job: Job, route: Route?, action: int) {
+    if interruptsMonitors(job.task) { overtakeActivation(job) }
     own := withPending(own, job, route)
     forgetInherited(job)
     emit Execute(job, action: action)
@@ -107,8 +108,9 @@ part of Controller {
     if Some(h) == place() { own := withTransientValue(own, "shutdown", Some(booleanValue(true))) }
   }
 
-  /// These three change only `own`. The replica follows by this node's report, or has been changed by the caller.
+  /// These change only `own`. The replica follows by this node's report, or has been changed by the caller.
   routine outdateOwn(names: set<text>) { own := withOutdatedParameters(own, names) }
+  routine dropOwnPending(job: Job) { own := withoutPendingOperation(own, job) }
   routine markOwnSurvivor() { own := asSurvivor(own) }
   routine markOwnProbeFirst(isDue: bool) { own := withProbeFirst(own, isDue) }
 }

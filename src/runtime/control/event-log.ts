@@ -89,6 +89,8 @@ export function createEventLogger(
     // Operations are logged when they end.
     ...[
       tags.RunAgent,
+      'BeginCall',
+      'DropCall',
       tags.CallFenceAgent,
       tags.QueryTopology,
       'Deferred',

@@ -1,6 +1,13 @@
 import { foundActive, repeatsAsRecorded } from '../../../gen/cluster/agent-calls.ts'
-import { isUrgent } from '../../../gen/cluster/agent-order.ts'
-import type { CompareParameters, Execute, Planned, RunAgent } from '../../../gen/cluster/messages.ts'
+import { isUrgent, isWithdrawable } from '../../../gen/cluster/agent-order.ts'
+import type {
+  BeginCall,
+  CompareParameters,
+  DropCall,
+  Execute,
+  Planned,
+  RunAgent,
+} from '../../../gen/cluster/messages.ts'
 import { cancelsMonitors, failed, isAdoptingProbe, type Job } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import { tags } from '../../../gen/tags.ts'
@@ -61,6 +68,9 @@ export function jobRunner(
   /** Probes outside any transition: of resources that the previous daemon left active, after a cleanup, or for a migration. */
   const unplanned = new Set<string>()
 
+  /** By job: passes the executor's decision to a start or promotion that has not begun. */
+  const undecided = new Map<string, (begins: boolean) => void>()
+
   async function compare({ job }: CompareParameters): Promise<void> {
     const drift = calls.driftOf(job)
     const metadata = await (drift?.names.length ? metadataOf(drift.running) : undefined)
@@ -117,6 +127,35 @@ export function jobRunner(
     report(job, operation, ended)
   }
 
+  /** The agent begins only with the executor's consent. A call that the executor drops has no result. */
+  async function runWithdrawable({ job, notice }: RunAgent): Promise<void> {
+    const { operation, delay } = calls.callOf(job, notice)
+    let isDropped = false
+    const decided = new Promise<boolean>(resolve =>
+      undecided.set(key(job), begins => {
+        isDropped = !begins
+        if (begins) inherited?.note(job, operation)
+        resolve(begins)
+      }),
+    )
+    function mayBegin(): Promise<boolean> {
+      // After a stall, the timer of a lease may be overdue. It fires before a new one.
+      system.clock.after(1, () => isDropped || sendSignal(rec({ kind: 'CallDue', job })))
+      return decided
+    }
+    const ended = await throttle.run({ ...operation, mayBegin }, delay)
+    if (isDropped) return
+    undecided.delete(key(job))
+    report(job, operation, ended)
+  }
+
+  function drop({ job }: DropCall): void {
+    undecided.get(key(job))?.(false)
+    undecided.delete(key(job))
+    throttle.cancel(instanceOf(job), job.task)
+    tryToReport(log, () => log('resource', `${job.task} of ${job.name} is withdrawn before its agent has begun`))
+  }
+
   /** Records and logs the result of an agent call, and passes it to the executor. */
   function report(job: Job, operation: Operation, ended: ActionResult): void {
     const { resource, interval } = operation
@@ -143,8 +182,12 @@ export function jobRunner(
       if (action < 0 && job.task === 'monitor') unplanned.add(key(job))
       if (isUrgent(job.task)) throttle.expedite(instanceOf(job))
     },
-    [tags.RunAgent]: signal =>
-      void ((signal as RunAgent).job.task === 'asyncmon' ? reportFailure : run)(signal as RunAgent),
+    [tags.RunAgent]: signal => {
+      const { task } = (signal as RunAgent).job
+      void (task === 'asyncmon' ? reportFailure : isWithdrawable(task) ? runWithdrawable : run)(signal as RunAgent)
+    },
+    BeginCall: signal => undecided.get(key((signal as BeginCall).job))?.(true),
+    DropCall: signal => drop(signal as DropCall),
     CompareParameters: signal => void compare(signal as CompareParameters),
   }
   return { handlerFor: kind => signalHandlers[kind], close: throttle.close }

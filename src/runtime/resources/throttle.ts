@@ -10,6 +10,8 @@ interface Throttle {
   readonly run: (operation: Operation, delay: number) => Promise<ActionResult>
   /** Starts the waiting non-recurring actions of a resource at once, because an urgent action is queued behind them. */
   readonly expedite: (resource: string) => void
+  /** Cancels a resource's waiting action with this task. */
+  readonly cancel: (resource: string, task: string) => void
   /** Drops the actions that have not started. */
   readonly close: () => void
 }
@@ -77,14 +79,18 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
 
   const waitingOf = (resource: string) => [...waiting].filter(one => one.operation.resource === resource)
 
+  function cancel(some: readonly Waiting[]): void {
+    for (const one of some) {
+      withdraw(one)
+      one.resolve(cancelled)
+    }
+  }
+
   return {
     run: (operation, delay) =>
       new Promise(resolve => {
         if (interruptsMonitors(operation.task))
-          for (const monitor of waitingOf(operation.resource).filter(one => one.operation.interval > 0)) {
-            withdraw(monitor)
-            monitor.resolve(cancelled)
-          }
+          cancel(waitingOf(operation.resource).filter(one => one.operation.interval > 0))
         const one: Waiting = { operation, resolve, lane: laneFor(operation) }
         waiting.add(one)
         if (delay > 0) one.cancelDelay = clock.after(delay, () => enqueue(one))
@@ -93,6 +99,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
     expedite: resource => {
       for (const one of waitingOf(resource)) if (one.operation.interval === 0) begin(one)
     },
+    cancel: (resource, task) => cancel(waitingOf(resource).filter(one => one.operation.task === task)),
     close: () => waiting.forEach(withdraw),
   }
 }

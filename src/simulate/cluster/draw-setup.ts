@@ -40,6 +40,8 @@ ${handler ? 'before-acquire-handler = simulated' : ''}
 ${manual ? 'mode = manual' : ''}
 `
 
+const moreDependents = ['shop-cart', 'shop-till'].map(id => [id, 'Started'] as const)
+
 const fencingByName = {
   ...sbdFencing,
   devices: [tag('primitive', { id: 'by-name', class: 'stonith', type: 'fence_simulated' })],
@@ -50,9 +52,9 @@ const fencingByName = {
 export function drawSetup(r: Random): Setup {
   const geo = r.chance(0.3)
   const lossPolicy = r.pick(['stop', 'stop', 'fence'])
-  const dependents: Dependents = new Map(
-    geo || r.chance(0.15) ? [['shop', r.chance(0.8) ? 'Started' : 'Promoted']] : [],
-  )
+  const first: Dependents = new Map(geo || r.chance(0.15) ? [['shop', r.chance(0.8) ? 'Started' : 'Promoted']] : [])
+  const severalDependents = first.size > 0 && r.fork(129).chance(0.3)
+  const dependents: Dependents = new Map([...first, ...(severalDependents ? moreDependents : [])])
   const registry = r.fork(1)
   const has = (share: number): boolean => geo && registry.chance(share)
   const [floating, secure, bidding, withHandler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
@@ -241,6 +243,9 @@ function drawResources(
   // An agent that is called without parameters acts on this resource.
   const withDefaults = r.fork(2).pick(['mail', 'worker'])
   const stopTimeouts = geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
+  const delays = r.fork(129)
+  const delayed = (id: string, name: string): Tag =>
+    tag('op', { id: `${id}-${name}`, name, interval: 0, 'start-delay': delays.pick(['1s', '4s']) })
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
@@ -256,6 +261,7 @@ function drawResources(
       tag('operations', {}, [
         ...monitors,
         tag('op', { id: `${id}-stop`, name: 'stop', interval: 0, timeout: r.pick(stopTimeouts) }),
+        ...(delays.chance(0.15) ? [delayed(id, delays.pick(roles.length > 1 ? ['start', 'promote'] : ['start']))] : []),
       ]),
     ])
   }

@@ -96,7 +96,7 @@ export function watchExecutors(world: World): void {
 
   world.observers.push({
     handlerFor: (process, kind) => {
-      const record = kind === tags.RunAgent ? begin : kind === tags.AgentExited ? end : undefined
+      const record = kind === tags.RunAgent ? begin : kind === tags.AgentExited || kind === 'DropCall' ? end : undefined
       return record && (signal => record(process, (signal as Execute).job))
     },
   })

@@ -1,4 +1,4 @@
-import type { AgentExited, RunAgent } from '../../../../gen/cluster/messages.ts'
+import type { AgentExited, DropCall, RunAgent } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Spawn } from '../../../../src/trace/observations.ts'
@@ -99,9 +99,11 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
           ? ended(input.signal as AgentExited)
           : overdue()
       for (const process of alive.values()) if (now.awake > process.killBy) process.isLate = true
-      for (const signal of signals)
+      for (const signal of signals) {
         if (signal.kind === tags.RunAgent)
           calls.set(nameOfJob((signal as RunAgent).job), { time: now.time, processes: [], deadline: Infinity })
+        if (signal.kind === 'DropCall') calls.delete(nameOfJob((signal as DropCall).job))
+      }
       return fault
     },
     open: () =>

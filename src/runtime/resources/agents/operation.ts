@@ -18,6 +18,8 @@ export interface Operation {
   readonly parameters: ReadonlyMap<string, string>
   /** An agent sees these as `OCF_RESKEY_CRM_meta_…`. */
   readonly meta: ReadonlyMap<string, string>
+  /** Called when nothing delays the action any longer. Unless it resolves with true, the action is cancelled. */
+  readonly mayBegin?: () => Promise<boolean>
 }
 
 /** A request to fence or unfence one node with one device. */

@@ -95,6 +95,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
   }
 
   async function work(operation: Operation, control: RunControl): Promise<ActionResult> {
+    if (operation.mayBegin && !(await unlessAborted(operation.mayBegin(), control.signal))) return cancelled
     switch (operation.standard) {
       case 'ocf':
         return runOcf(operation, paths, control)
@@ -198,6 +199,11 @@ export function createExecutor(options: ExecutorOptions): Executor {
     installed: () => installedAgents(paths),
     close: actions.close,
   }
+}
+
+/** A node that has halted gives no answer. */
+function unlessAborted(answer: Promise<boolean>, signal: AbortSignal): Promise<boolean> {
+  return Promise.race([answer, new Promise<false>(resolve => signal.addEventListener('abort', () => resolve(false)))])
 }
 
 type Work = (control: RunControl) => Promise<ActionResult>

@@ -1,0 +1,138 @@
+/// Starts and promotions that wait between the gate and their agent, while quorum or a lease ends (`cluster/controller/withdrawals`).
+
+use totem/clock: ClockStepped
+use votequorum/messages: QuorumChanged
+use cluster/agent-order: isWithdrawable
+use cluster/controller: Controller
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: LeaseExpired, Leases
+use cluster/messages: AgentExited, ApplyRequest, BeginCall, CallDue, DropCall, RunAgent
+use cluster/outcomes: AgentResult, Job
+use cluster/replication: Replicator
+use cluster/stacks: ControllerWords
+use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskMonitor, taskPromote, taskStop
+use cluster/models/abstract-ring: Gone, Revote, RoomPort, Rooms
+use cluster/models/cibs: frozen, promotable, sized, ticketed
+use cluster/models/editor: Editor, PromptDisk
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
+
+/// The wall clock of a node jumps ahead.
+signal StepClock
+
+/// The agent of one resource. Its starts and promotions wait for any time, and every call ends as soon as it has begun.
+machine DelayedAgent {
+  state {
+    delayed: Job? = None
+    found: int = exitNotRunning
+    wasDropped: bool = false
+  }
+  timer delay = 1s
+
+  on RunAgent(job) {
+    if isWithdrawable(job.task) {
+      delayed := Some(job)
+      arm delay
+    } else {
+      perform(job)
+    }
+  }
+  on delay {
+    when delayed is Some(job) else "no call waits"
+    delayed := None
+    emit CallDue(job)
+  }
+  on StepClock { emit ClockStepped }
+  on BeginCall(job) { perform(job) }
+  on DropCall {
+    delayed := None
+    wasDropped := true
+    cancel delay
+  }
+  routine perform(job: Job) {
+    if job.task != taskMonitor {
+      found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk
+    }
+    let code = if job.task == taskMonitor then found else exitOk
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
+  }
+}
+
+monitor BeginsWithQuorum {
+  state {
+    quorate: set<Node> = {}
+  }
+  on QuorumChanged(quorate: now) at node {
+    quorate := if now then quorate + { node } else quorate - { node }
+  }
+  on BeginCall at node { assert beginsWithQuorum: node in quorate }
+}
+
+/// No call begins between the end of a lease on its node, or a step of that node's clock, and the next grant.
+monitor BeginsWithLease {
+  state {
+    entitled: set<Node> = {}
+  }
+  on ApplyRequest(order) at node {
+    if order is LeaseTicket(_, _, _) { entitled := entitled + { node } }
+    if order is SetTicket(_, false, _) { entitled := entitled - { node } }
+  }
+  on LeaseExpired at node { entitled := entitled - { node } }
+  on ClockStepped at node { entitled := entitled - { node } }
+  on BeginCall at node { assert beginsWithLease: node in entitled }
+}
+
+stack Delaying = RoomPort, ControllerWords, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
+  Controller, Executor, DelayedAgent, Console
+
+model WithdrawalRules {
+  nodes members: 1 of Delaying {
+    RoomPort { room: 2, quorum: 1, all: 1, general: true },
+    Controller { initial: sized(1), comparesPlans: false },
+    Executor { callsWait: true },
+    Replicator { comparesDigests: false }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 1
+  }
+  fair weak deliver
+  fair strong timers
+  always nothingFails: forall n in members: n.Controller.own.failures == []
+  always eventually settles: forall n in members: n.idle
+}
+
+model WaitingStartLosesQuorum of WithdrawalRules {
+  nodes members { Controller { initial: promotable(sized(1), false) } }
+  world {
+    operator Revote at members <= 2
+  }
+  monitors BeginsWithQuorum
+  always eventually resumes: 1.Controller.quorate implies 1.found == exitPromoted
+  sometimes withdrawn: 1.wasDropped
+  expect holds
+}
+
+/// `no-quorum-policy=freeze` lets a partition go on with the resources that it has.
+model WaitingStartIsFrozen of WithdrawalRules {
+  nodes members { Controller { initial: frozen(sized(1)) } }
+  world {
+    operator Revote at members <= 1
+  }
+  always notWithdrawn: not 1.wasDropped
+  expect holds
+}
+
+model WaitingStartLosesLease of WithdrawalRules {
+  nodes members { Controller { initial: ticketed(sized(1), "stop") } }
+  world {
+    operator Command(wish in { Lease, Revoke }) at members <= 2
+    operator StepClock at members <= 1
+  }
+  monitors BeginsWithLease
+  sometimes withdrawn: 1.wasDropped
+  sometimes startsLater: 1.wasDropped and 1.found == exitOk
+  expect holds
+}
