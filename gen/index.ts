@@ -95,6 +95,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   DelayedAgent: () => import('./cluster/models/withdrawals.ts').then(one => one.DelayedAgent),
   BeginsWithQuorum: () => import('./cluster/models/withdrawals.ts').then(one => one.BeginsWithQuorum),
   BeginsWithLease: () => import('./cluster/models/withdrawals.ts').then(one => one.BeginsWithLease),
+  BeginsWithParentsLease: () => import('./cluster/models/withdrawals.ts').then(one => one.BeginsWithParentsLease),
   FragileDisk: () => import('./cluster/models/world.ts').then(one => one.FragileDisk),
   Trials: () => import('./cluster/models/world.ts').then(one => one.Trials),
   Console: () => import('./cluster/models/world.ts').then(one => one.Console),

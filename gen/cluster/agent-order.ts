@@ -1,8 +1,22 @@
 // Written by `npm run gen` from spec/cluster/agent-order.mu. Do not edit.
 
+import { among } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
-import { taskDemote, taskMonitor, taskNotify, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
+import { setOf } from '../../src/core/value.ts'
+import {
+  exitError,
+  exitFailedPromoted,
+  exitOk,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskNotify,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 
 /**
  * When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
@@ -69,7 +83,7 @@ export function laneOf(task: string, interval: number): Lane {
 }
 
 export function slotsPerLane(cores: number): number {
-  return int(2 * cores, '27:36')
+  return int(2 * cores, '28:36')
 }
 
 export function slotTime(lane: Lane): number {
@@ -84,4 +98,23 @@ export function slotTime(lane: Lane): number {
  */
 export function orphanTreatment(isRunning: boolean, timeLeft: number): OrphanTreatment {
   return !isRunning ? 'Ended' : timeLeft > 0 ? 'Await' : 'Kill'
+}
+
+/** Whether a call leaves its exit status for the next incarnation. */
+export function changesRole(task: string): boolean {
+  return among<string>(task, taskStart, taskStop, taskPromote, taskDemote, taskMigrateTo, taskMigrateFrom)
+}
+
+/**
+ * The service may complete such an action after its agent has died, so a probe proves nothing unless the agent has succeeded.
+ */
+export function hasOrphanFailed(task: string, exitCode: number | null): boolean {
+  return changesRole(task) && exitCode !== exitOk
+}
+
+/**
+ * The result of the probe that follows a failed orphan. The scheduler then stops the instance, and adds nothing to its fail count.
+ */
+export function codeAfterFailedOrphan(task: string, promoted: boolean): number {
+  return promoted || among<string>(task, taskPromote, taskDemote) ? exitFailedPromoted : exitError
 }

@@ -255,6 +255,8 @@ import {
   type RequestAnswered,
   RequestAnsweredShape,
   type RoleConfirmation,
+  type RunInherited,
+  RunInheritedShape,
   type SatellitesExpected,
   SatellitesExpectedShape,
   type SatellitesSupported,
@@ -619,7 +621,6 @@ const ActivationRefused$ = maker<ActivationRefused>('kind', 'node', 'job', 'refu
 const RefusedAction$ = maker<RefusedAction>('node', 'job', 'refusal')
 const ActiveWhileIsolated$ = maker<Refusal>('kind')
 const WithdrawActivations$ = maker<WithdrawActivations>('kind', 'instances')
-const Instance$ = maker<Instance>('name', 'number')
 const Slot$ = maker<Slot>('node', 'number')
 const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
 const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
@@ -1237,6 +1238,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .exhaustive())
     .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
     .with('ResetUnproven', () => x => onResetUnproven(x))
+    .with('RunInherited', () => (x, { body }) => onRunInherited(x, body as RunInherited))
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('RebootBegan', () => (x, { body }) => onRebootBegan(x, body as RebootBegan))
@@ -1300,7 +1302,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(340, alter(state.replica, { cluster }))
+  state.replica = x.wrote(338, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1311,15 +1313,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(341, emptySet<NodeId>())
+  state.members = x.wrote(339, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(342, installed)
-  state.members = x.wrote(343, all)
+  state.ring = x.wrote(340, installed)
+  state.members = x.wrote(341, all)
 }
 
 /**
@@ -1335,7 +1337,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(344, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(342, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1348,12 +1350,12 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(345, now !== state.quorate)) return x.refuse(345) // the value is unchanged
-  state.quorate = x.wrote(346, now)
-  if (x.asked(347, has(keysOf(state.reports), self))) {
+  if (!x.asked(343, now !== state.quorate)) return x.refuse(343) // the value is unchanged
+  state.quorate = x.wrote(344, now)
+  if (x.asked(345, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
-  if (x.asked(348, !now)) {
+  if (x.asked(346, !now)) {
     reviewActivations(x)
   }
 }
@@ -1363,9 +1365,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    349,
+    347,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:240:18'),
-  )) return x.refuse(349)
+  )) return x.refuse(347)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1373,11 +1375,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(350, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(350)
-  state.unsavedSighting = x.wrote(351, null)
-  if (x.asked(352, state.reportAwaitsSave)) {
+  if (!x.asked(348, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(348)
+  state.unsavedSighting = x.wrote(349, null)
+  if (x.asked(350, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(353, state.quorumAwaitsSave)) {
+  } else if (x.asked(351, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1385,8 +1387,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(354, !established)) {
-    state.seen = x.wrote(355, emptyMap<NodeId, number>())
+  if (x.asked(352, !established)) {
+    state.seen = x.wrote(353, emptyMap<NodeId, number>())
   }
 }
 
@@ -1397,11 +1399,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    356,
+    354,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    357,
+    355,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1409,7 +1411,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(358, true)
+  state.mayBeOutdated = x.wrote(356, true)
 }
 
 /**
@@ -1420,50 +1422,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(359, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(357, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(360, same(theirs2, state.ring))) {
+      if (x.asked(358, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(361, has(keysOf(state.reports), from2))) {
+      if (x.asked(359, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(362, has(keysOf(state.reports), from2))) {
+      if (x.asked(360, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(363, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(361, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(364, same(theirs3, state.ring))) {
+      if (x.asked(362, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(365, same(theirs4, state.ring))) {
-        if (x.asked(366, fencer === self)) {
+      if (x.asked(363, same(theirs4, state.ring))) {
+        if (x.asked(364, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1471,7 +1473,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(367, has(keysOf(state.reports), from2))) {
+      if (x.asked(365, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1499,27 +1501,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(368, done2)) {
+      if (x.asked(366, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(369, holdsUpDeadMan(x, node2))) {
+      if (x.asked(367, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(370, done3)) {
+      if (x.asked(368, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(371, !state.unfencingFailed)) {
+      if (x.asked(369, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1531,7 +1533,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(372, has(keysOf(state.reports), from2))) {
+      if (x.asked(370, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1539,15 +1541,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(373, same(theirs, state.ring))) {
+      if (x.asked(371, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(374, same(theirs2, state.ring))) {
-        if (x.asked(375, fencer === self)) {
+      if (x.asked(372, same(theirs2, state.ring))) {
+        if (x.asked(373, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1555,7 +1557,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(376, has(keysOf(state.reports), from2))) {
+      if (x.asked(374, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1567,14 +1569,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(377, same(theirs3, state.ring))) {
+      if (x.asked(375, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(378, same(theirs4, state.ring))) {
+      if (x.asked(376, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1585,7 +1587,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(379, same(theirs5, state.ring))) {
+      if (x.asked(377, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1612,15 +1614,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(380, probes)
-  state.survived = x.wrote(381, sameBoot)
+  state.inherited = x.wrote(378, probes)
+  state.survived = x.wrote(379, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(382, true)
+  state.resetUnproven = x.wrote(380, true)
   doubtOwnRoles(x)
+}
+
+/** The CIB that comes later may have other parameters. (spec/cluster/controller/inherited.mu) */
+function onRunInherited(x: ControllerWork, { job }: RunInherited): void {
+  execute(x, job, null, -1)
+  outdateOwn(x, setOf<string>([job.name]))
 }
 
 /**
@@ -1631,12 +1639,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    383,
+    381,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(383)
-  state.own = x.wrote(384, afterResult(x, state.own, job, ending))
+  )) return x.refuse(381)
+  state.own = x.wrote(382, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1646,32 +1654,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(385, done2 && action !== 'on')) {
-    state.fenced = x.wrote(386, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(383, done2 && action !== 'on')) {
+    state.fenced = x.wrote(384, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(387, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(385, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(388, has(state.rebooting, node) && has(state.members, node))) return x.refuse(388)
+  if (!x.asked(386, has(state.rebooting, node) && has(state.members, node))) return x.refuse(386)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(389, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(387, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(390, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(388, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1701,7 +1709,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(391, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(389, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1712,14 +1720,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(392, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+      if (x.asked(390, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
         setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:35:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(393, !has(online(x), node3))) {
+      if (x.asked(391, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1731,14 +1739,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(394, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(392, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(395, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(393, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1758,7 +1766,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(396, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(394, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1769,16 +1777,16 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
   const hasChanged = !same(tickets, state.replica.cluster.cib.tickets) || !same(unsure, state.doubtedTickets)
-  state.doubtedTickets = x.wrote(397, unsure)
-  if (x.asked(398, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(395, unsure)
+  if (x.asked(396, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
   forgetLapses(x, without(state.lapsed, keysOf(tickets)))
-  if (x.asked(399, hasChanged)) {
+  if (x.asked(397, hasChanged)) {
     reviewActivations(x)
   }
-  if (x.asked(400, state.phase === 'Acting')) {
+  if (x.asked(398, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1786,11 +1794,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(401, !same(written, state.attributes))) return x.refuse(401) // nothing has changed
+  if (!x.asked(399, !same(written, state.attributes))) return x.refuse(399) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(402, written)
+  state.attributes = x.wrote(400, written)
   // the first transition on this ring will use them
-  if (!x.asked(403, state.phase === 'Acting')) return x.refuse(403)
+  if (!x.asked(401, state.phase === 'Acting')) return x.refuse(401)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1829,7 +1837,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(404, true)
+  state.held = x.wrote(402, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1840,13 +1848,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(405, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(405)
+  if (!x.asked(403, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(403)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:85:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:88:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      406,
+      404,
       hostOf(
         valueAt(
           state.steps,
@@ -1859,7 +1867,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(407, true)
+  state.held = x.wrote(405, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1882,12 +1890,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(408, state.held || !same(without2, state.unheard))) return x.refuse(408)
-  if (x.asked(409, !same(without2, state.unheard))) {
+  if (!x.asked(406, state.held || !same(without2, state.unheard))) return x.refuse(406)
+  if (x.asked(407, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(410, false)
-  state.unheard = x.wrote(411, without2)
+  state.held = x.wrote(408, false)
+  state.unheard = x.wrote(409, without2)
   afterEvent(x)
 }
 
@@ -1895,7 +1903,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(412, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(412)
+  if (!x.asked(410, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(410)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1908,7 +1916,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(413, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(411, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1921,7 +1929,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(414, id === shutdownBarrierId)) return x.refuse(414) // the answer is for the runtime
+  if (!x.asked(412, id === shutdownBarrierId)) return x.refuse(412) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1929,7 +1937,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(415, state.phase === 'Acting')) {
+  if (x.asked(413, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1938,12 +1946,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(416, state.phase === 'Acting' && self === senior(x))) return x.refuse(416)
+  if (!x.asked(414, state.phase === 'Acting' && self === senior(x))) return x.refuse(414)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    417,
+    415,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1952,15 +1960,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(418, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(416, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    419,
+    417,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(419)
+  )) return x.refuse(417)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1993,21 +2001,21 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(420, sendsTicks(x))) return x.refuse(420) // another member keeps the time
+  if (!x.asked(418, sendsTicks(x))) return x.refuse(418) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(421, state.phase === 'Acting')) return x.refuse(421) // a new ring gets a transition anyway
+  if (!x.asked(419, state.phase === 'Acting')) return x.refuse(419) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/withdrawals.mu */
 function onLeasesLapsed(x: ControllerWork, { tickets }: LeasesLapsed): void {
   const { state } = x
-  state.lapsed = x.wrote(422, union(state.lapsed, tickets))
+  state.lapsed = x.wrote(420, union(state.lapsed, tickets))
   reviewActivations(x)
 }
 
@@ -2020,14 +2028,14 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
   for (const job of jobs.items) {
     const command = RunOperation$({ kind: 'Runs', host: place(x) ?? -1, job })
     if (x.asked(
-      423,
+      421,
       !same(withoutPendingOperation(state.own, job), state.own) ||
         state.phase === 'Acting' && has(state.index.flying, command),
     )) {
       x.emit(RenewRing$({ kind: 'RenewRing' }))
     }
     dropOwnPending(x, job)
-    if (x.asked(424, size(outcomesOf(state.own, job)) === 0)) {
+    if (x.asked(422, size(outcomesOf(state.own, job)) === 0)) {
       execute(x, jobFor(historyOf(state.own, job), taskMonitor, defaultOperationTimeout), null, -1)
     }
   }
@@ -2036,9 +2044,9 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(425, size(instances) !== 0)) return x.refuse(425) // nothing was left active
+  if (!x.asked(423, size(instances) !== 0)) return x.refuse(423) // nothing was left active
   state.roles = x.wrote(
-    426,
+    424,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2046,7 +2054,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(427, state.dissenter !== null)) {
+  if (x.asked(425, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2054,9 +2062,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(428, 'PatientPlan')
+  state.delayedPlan = x.wrote(426, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(429, usesTickets || afterHalt)) {
+  if (x.asked(427, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2065,9 +2073,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(430, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(428, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(431, usesTickets)) {
+  } else if (x.asked(429, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2075,17 +2083,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(432, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(433, null)
+  if (x.asked(430, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(431, null)
   }
-  state.delayedPlan = x.wrote(434, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(432, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(435, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(433, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2103,14 +2111,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(436, 'HungPlan')
+  state.abandonedFor = x.wrote(434, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(437, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(435, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2846,10 +2854,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  if (x.asked(86, interruptsMonitors(job.task))) {
-    overtakeActivation(x, job)
-  }
-  state.own = x.wrote(87, withPending(x, state.own, job, route))
+  state.own = x.wrote(86, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2859,8 +2864,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(88, h === place(x))) return // another node cancels it
-  state.own = x.wrote(89, withoutMonitor(state.own, job))
+  if (!x.asked(87, h === place(x))) return // another node cancels it
+  state.own = x.wrote(88, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2869,8 +2874,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(90, h === place(x))) {
-    state.own = x.wrote(91, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(89, h === place(x))) {
+    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2878,8 +2883,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(92, h === place(x))) {
-    state.own = x.wrote(93, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(91, h === place(x))) {
+    state.own = x.wrote(92, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2889,25 +2894,25 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(94, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(93, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function dropOwnPending(x: ControllerWork, job: Job): void {
   const { state } = x
-  state.own = x.wrote(95, withoutPendingOperation(state.own, job))
+  state.own = x.wrote(94, withoutPendingOperation(state.own, job))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(96, asSurvivor(state.own))
+  state.own = x.wrote(95, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(97, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(96, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2918,7 +2923,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(98, has(keysOf(state.reports), from2))) {
+    if (x.asked(97, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2933,21 +2938,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     const isKnownFailure = repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(99, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(98, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
     }
-    if (x.asked(100, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(99, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(101, from2 === self)) {
+      if (x.asked(100, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(102, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(101, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(103, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(102, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
-    if (x.asked(104, size(mine) !== 0)) {
+    if (x.asked(103, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h)))
     }
   }
@@ -2960,13 +2965,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    105,
+    104,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    106,
+    105,
     given(
       place(x),
       it =>
@@ -2983,10 +2988,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(107, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(108, requests)
-  if (x.asked(109, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(110, false)
+  if (!x.asked(106, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(107, requests)
+  if (x.asked(108, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(109, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3028,13 +3033,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(111, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(112, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(110, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(111, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:94:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:97:30')))
-  if (x.asked(113, !alive)) {
+  if (x.asked(112, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3044,12 +3049,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(114, alive || size(over) === 0)) {
+  if (x.asked(113, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(115, node === self)) {
+  if (x.asked(114, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3060,7 +3065,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    116,
+    115,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:119:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3075,7 +3080,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(117, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(116, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3084,7 +3089,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(118, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(117, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3098,41 +3103,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(119, emptySet<NodeId>())
+  state.fenced = x.wrote(118, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(120, true)
+  state.deadManFailed = x.wrote(119, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(121, true)
+  state.unfencingFailed = x.wrote(120, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(122, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(121, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(123, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(122, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(124, emptySet<string>())
+  state.doubted = x.wrote(123, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(125, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(124, union(state.doubted, known.doubted))
   }
 }
 
@@ -3140,16 +3145,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(126, plan.doubted)
-  state.exposed = x.wrote(127, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(128, routesOf(state.steps, work))
+  state.doubted = x.wrote(125, plan.doubted)
+  state.exposed = x.wrote(126, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(127, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(129, size(state.doubted) !== 0)
-  state.routes = x.wrote(130, emptyMap<number, Route>())
+  state.exposed = x.wrote(128, size(state.doubted) !== 0)
+  state.routes = x.wrote(129, emptyMap<number, Route>())
 }
 
 /**
@@ -3183,17 +3188,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(131, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(130, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    132,
+    131,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(133, !state.stale)) {
-    state.doubted = x.wrote(134, without(state.doubted, names))
+  if (x.asked(132, !state.stale)) {
+    state.doubted = x.wrote(133, without(state.doubted, names))
   }
 }
 
@@ -3203,9 +3208,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(135, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(134, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    136,
+    135,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3219,14 +3224,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      137,
+      136,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(137, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(139, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(138, put(state.vacant, ticket, result))
     }
-    if (x.asked(140, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(139, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3236,7 +3241,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    141,
+    140,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3244,7 +3249,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(142, node === self)) {
+  if (x.asked(141, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3252,7 +3257,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(143, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(142, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3278,10 +3283,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(144, !state.quorate)) {
+  if (x.asked(143, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(145, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(144, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3324,7 +3329,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      146,
+      145,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:139:58').name),
     )) {
@@ -3344,7 +3349,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:141:9',
         ),
       })
-    } else if (x.asked(147, has(keysOf(state.reports), n))) {
+    } else if (x.asked(146, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3359,7 +3364,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(148, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(147, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3386,13 +3391,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(149, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(148, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    150,
+    149,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(151, true)
+  state.held = x.wrote(150, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3417,11 +3422,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(152, size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(151, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    153,
+    152,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3442,10 +3447,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(154, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(155, true)
+  if (!x.asked(153, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(154, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(156, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
+  if (x.asked(155, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3453,7 +3458,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(157, has(state.remotes, host))) {
+  if (x.asked(156, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:65:54'),
@@ -3470,13 +3475,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(158, node === self)) {
+    if (x.asked(157, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(159, node === self)) return // another node shuts down
+    if (!x.asked(158, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3487,8 +3492,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(160, state.exposed)) {
-    if (!x.asked(161, h === place(x))) return // another node leaves
+  if (x.asked(159, state.exposed)) {
+    if (!x.asked(160, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3499,8 +3504,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(162, h === place(x))) return // another node leaves
-  state.released = x.wrote(163, true)
+  if (!x.asked(161, h === place(x))) return // another node leaves
+  state.released = x.wrote(162, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3514,8 +3519,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
-  state.time = x.wrote(164, adopted.time)
-  state.locks = x.wrote(165, adopted.locks)
+  state.time = x.wrote(163, adopted.time)
+  state.locks = x.wrote(164, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3524,15 +3529,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(166, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(167, calendarOf(cib) !== null)
+  if (!x.asked(165, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(166, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(168, self === senior(x))) {
+  if (x.asked(167, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3544,11 +3549,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(169, now)
-  state.awaitingTime = x.wrote(170, false)
-  state.locks = x.wrote(171, datedAt(state.locks, now.utc))
+  state.time = x.wrote(168, now)
+  state.awaitingTime = x.wrote(169, false)
+  state.locks = x.wrote(170, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(172, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(171, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3557,7 +3562,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    173,
+    172,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3571,30 +3576,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(174, plan.locks)
-  if (x.asked(175, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(173, plan.locks)
+  if (x.asked(174, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(176, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(175, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(177, null)
+  state.nextExpiry = x.wrote(176, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(178, keepsTime(x, node))) {
+  if (x.asked(177, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  if (!x.asked(179, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  if (!x.asked(178, failed(job, ending) && ending.at < now)) return // the result has kept its date
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    180,
+    179,
     put(
       state.postdated,
       node,
@@ -3619,10 +3624,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(181, corrected < date)) {
+      if (x.asked(180, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          182,
+          181,
           put(
             state.postdated,
             node,
@@ -3641,23 +3646,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(183, has(state.locks, name2))) {
-    state.locks = x.wrote(184, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(182, has(state.locks, name2))) {
+    state.locks = x.wrote(183, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(185, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(186, dropKeys(state.locks, names))
+  if (!x.asked(184, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(185, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(187, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(186, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3676,11 +3681,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(188, true)
+      state.partial = x.wrote(187, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        189,
+        188,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3701,10 +3706,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(190, false)
+  state.partial = x.wrote(189, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(191, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(190, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3715,7 +3720,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    192,
+    191,
     pauseOn(
       itemAt(
         state.replica.cluster.cib.nodes,
@@ -3727,7 +3732,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
       0,
   )) return
   state.pausedPromotions = x.wrote(
-    193,
+    192,
     put(
       state.pausedPromotions,
       name2,
@@ -3739,7 +3744,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(194, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(193, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3767,7 +3772,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(195, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(194, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3781,7 +3786,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(196, rememberOperation(state.memory, state.replica.cluster, job, target))
+  state.memory = x.wrote(195, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3789,7 +3794,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(197, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(196, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3823,7 +3828,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(198, append(state.refusals, action))
+  state.refusals = x.wrote(197, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3836,23 +3841,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    199,
+    198,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(200, List.of<RefusedAction>())
+  state.refusals = x.wrote(199, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(201, now)
+  state.memory = x.wrote(200, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    202,
+    201,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3866,20 +3871,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(203, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(202, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(204, nodes)
+  state.neverQuorate = x.wrote(203, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(205, true)
-  state.neverQuorate = x.wrote(206, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(204, true)
+  state.neverQuorate = x.wrote(205, emptySet<NodeId>())
 }
 
 /**
@@ -3889,7 +3894,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(207, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(206, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
@@ -3901,7 +3906,7 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** spec/cluster/controller/withdrawals.mu */
 function forgetLapses(x: ControllerWork, tickets: SortedSet<string>): void {
   const { state } = x
-  state.lapsed = x.wrote(208, without(state.lapsed, tickets))
+  state.lapsed = x.wrote(207, without(state.lapsed, tickets))
 }
 
 /**
@@ -3915,7 +3920,7 @@ function withholds(x: ControllerWork, h: number, job: Job): boolean {
     isWithdrawable(job.task) &&
     (h === place(x) || has(state.remotes, h)) &&
     hasLostRight(x, job)
-  if (x.asked(209, isWithheld)) {
+  if (x.asked(208, isWithheld)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
   return isWithheld
@@ -3925,12 +3930,12 @@ function withholds(x: ControllerWork, h: number, job: Job): boolean {
 function reviewActivations(x: ControllerWork): void {
   const { state } = x
   const instances = pendingWithoutRight(x, state.own)
-  if (x.asked(210, size(instances) !== 0)) {
+  if (x.asked(209, size(instances) !== 0)) {
     x.emit(WithdrawActivations$({ kind: 'WithdrawActivations', instances }))
   }
-  if (!x.asked(211, state.phase === 'Acting')) return // the sessions of the satellites have ended
+  if (!x.asked(210, state.phase === 'Acting')) return // the sessions of the satellites have ended
   if (x.asked(
-    212,
+    211,
     keysOf(state.remotes).items.some(
       h => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/withdrawals.mu:72:44')) &&
         size(pendingWithoutRight(x, hostHistory(x, h))) !== 0
@@ -3940,35 +3945,18 @@ function reviewActivations(x: ControllerWork): void {
   }
 }
 
-/**
- * A stop or demotion that is about to run does not wait for a call that has not begun.
- * (spec/cluster/controller/withdrawals.mu)
- */
-function overtakeActivation(x: ControllerWork, job: Job): void {
-  const { state } = x
-  // none is pending
-  if (!x.asked(
-    213,
-    outcomesOf(state.own, job).items.some(o => o.status === statusPending && isWithdrawable(o.task)),
-  )) return
-  x.emit(WithdrawActivations$({
-    kind: 'WithdrawActivations',
-    instances: setOf<Instance>([Instance$({ name: job.name, number: job.number })]),
-  }))
-}
-
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(214, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(212, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    215,
+    213,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(216, target !== node)) {
-    state.roles = x.wrote(217, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(214, target !== node)) {
+    state.roles = x.wrote(215, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3978,14 +3966,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    218,
+    216,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    219,
+    217,
     setRecord(
       state.roles,
       node,
@@ -4004,10 +3992,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(220, history.class !== 'stonith')) {
+      if (x.asked(218, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          221,
+          219,
           setRecord(
             state.roles,
             n,
@@ -4028,19 +4016,19 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(222, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(220, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(223, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(221, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(224, true)
+  state.mayHaveForgotten = x.wrote(222, true)
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -4068,13 +4056,13 @@ function mergeRoles(x: ControllerWork): void {
       ),
     ),
   )
-  state.roles = x.wrote(225, keepPairs(merged, (n3, records) => size(records) !== 0))
+  state.roles = x.wrote(223, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    226,
+    224,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(227, false)
+    state.mayHaveForgotten = x.wrote(225, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -4082,14 +4070,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  if (!x.asked(228, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
+  if (!x.asked(226, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(229, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(230, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(227, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(228, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4109,8 +4097,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(231, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  state.deletions = x.wrote(232, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(229, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(230, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4121,15 +4109,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(233, !state.deletions.items.some(one => has(one.operations, job.name)))) return
-  state.deletions = x.wrote(234, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(231, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(232, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(235, size(known) !== 0)) {
-    state.deletions = x.wrote(236, union(state.deletions, known))
+  if (x.asked(233, size(known) !== 0)) {
+    state.deletions = x.wrote(234, union(state.deletions, known))
   }
 }
 
@@ -4139,17 +4127,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(237, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(235, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(238, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(236, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    239,
+    237,
     !keepKeys(state.replica.cluster.hosts, state.members).values.some(
       h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
     ),
@@ -4158,7 +4146,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(240, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(238, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4168,12 +4156,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(241, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
+  if (!x.asked(239, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(242, isFallback)) {
+  if (x.asked(240, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4182,7 +4170,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    243,
+    241,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4195,10 +4183,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(244, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(245, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(242, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(243, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      246,
+      244,
       put(
         state.expectedDigests,
         from2,
@@ -4206,7 +4194,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(247, from2)
+    state.dissenter = x.wrote(245, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -4216,11 +4204,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { self, state } = x
-  if (x.asked(248, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(246, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(249, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(250, true)
+  if (x.asked(247, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(248, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4232,11 +4220,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(251, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(249, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(252, false)
-    if (x.asked(253, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(250, false)
+    if (x.asked(251, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4246,30 +4234,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(254, true)
+  state.planFailed = x.wrote(252, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(255, isFallback)
+  state.followsFallback = x.wrote(253, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(256, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(254, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    257,
+    255,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(258, state.phase === 'Acting')) {
+  if (x.asked(256, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4282,7 +4270,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(259, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(257, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4298,14 +4286,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(260, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(261, 'UrgentPlan')
-  state.abandonedFor = x.wrote(262, reason)
-  if (x.asked(263, !has(state.armed, urgency))) {
+  if (!x.asked(258, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(259, 'UrgentPlan')
+  state.abandonedFor = x.wrote(260, reason)
+  if (x.asked(261, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
-  if (x.asked(264, !has(state.armed, ticketWait))) {
+  if (x.asked(262, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4313,7 +4301,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(265, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(263, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4324,10 +4312,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(266, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(267, 'HungPlan')
+  if (x.asked(264, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(265, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(268, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(266, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4342,10 +4330,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    269,
+    267,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(270, 'LostTicket')
+  state.abandonedFor = x.wrote(268, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4353,7 +4341,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    271,
+    269,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4366,10 +4354,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(272, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(273, null)
+  if (x.asked(270, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(271, null)
   }
-  if (x.asked(274, state.planFailed)) {
+  if (x.asked(272, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4383,29 +4371,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(275, true)
-  state.onlyNotified = x.wrote(276, false)
-  state.restarting = x.wrote(277, emptySet<number>())
+  state.stale = x.wrote(273, true)
+  state.onlyNotified = x.wrote(274, false)
+  state.restarting = x.wrote(275, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(278, completing)
+  state.restarting = x.wrote(276, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(279, union(state.lasting, ids))
+  state.lasting = x.wrote(277, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(280, now)
-  state.index = x.wrote(281, indexOf(state.steps))
+  state.steps = x.wrote(278, now)
+  state.index = x.wrote(279, indexOf(state.steps))
 }
 
 /**
@@ -4417,7 +4405,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    282,
+    280,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4425,10 +4413,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(283, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(281, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(284, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(282, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4448,34 +4436,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(285, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(283, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(286, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(287, state.stale)) {
+  if (!x.asked(284, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(285, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(288, !state.held)) return // satellites have yet to report
-  if (!x.asked(289, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(290, state.stale && !underWay(x))) {
+  if (!x.asked(286, !state.held)) return // satellites have yet to report
+  if (!x.asked(287, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(288, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(291, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(289, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(292, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(290, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:116:5')
     computeTransition(x)
   }
-  if (x.asked(293, state.stale)) {
-    state.due = x.wrote(294, emptySet<number>())
-    state.backlog = x.wrote(295, emptyMap<number, List<number>>())
+  if (x.asked(291, state.stale)) {
+    state.due = x.wrote(292, emptySet<number>())
+    state.backlog = x.wrote(293, emptyMap<number, List<number>>())
   }
-  if (!x.asked(296, !state.stale)) return // actions are in flight
+  if (!x.asked(294, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(297, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(295, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:124:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4483,9 +4471,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(298, size(actions) > 1)) {
+  if (x.asked(296, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(299, size(absent) >= size(state.members))) {
+    if (x.asked(297, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4513,9 +4501,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(300, emptySet<number>())
+  state.due = x.wrote(298, emptySet<number>())
   if (x.asked(
-    301,
+    299,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4533,8 +4521,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(302, isFull(x, h))) {
-        state.backlog = x.wrote(303, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(300, isFull(x, h))) {
+        state.backlog = x.wrote(301, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4550,10 +4538,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:167:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:54'))
-  for (let turn = 0; x.asked(304, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(302, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:168:5')
     if (x.asked(
-      305,
+      303,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:10')) &&
         !valueAt(
           state.steps,
@@ -4566,7 +4554,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    306,
+    304,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4578,21 +4566,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      307,
+      305,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(308, false)
+      state.onlyNotified = x.wrote(306, false)
     }
-    state.due = x.wrote(309, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(307, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      310,
+      308,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:183:39')),
     )
-    state.steps = x.wrote(311, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(309, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4601,7 +4589,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(312, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(310, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:197:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4636,12 +4624,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(313, planned === null)) {
+  if (x.asked(311, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(314, planned !== null)) return // a member cannot plan
+  if (!x.asked(312, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(315, planned.begins)) {
+    if (x.asked(313, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4661,14 +4649,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(316, emptySet<number>())
-  state.stale = x.wrote(317, false)
-  state.restarting = x.wrote(318, emptySet<number>())
+  state.lasting = x.wrote(314, emptySet<number>())
+  state.stale = x.wrote(315, false)
+  state.restarting = x.wrote(316, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(319, planned)
-  state.index = x.wrote(320, indexOf(state.steps))
-  state.due = x.wrote(321, keysOf(state.steps))
-  state.backlog = x.wrote(322, emptyMap<number, List<number>>())
+  state.steps = x.wrote(317, planned)
+  state.index = x.wrote(318, indexOf(state.steps))
+  state.due = x.wrote(319, keysOf(state.steps))
+  state.backlog = x.wrote(320, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4677,14 +4665,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(323, unabortable(state.steps, work))
+  state.lasting = x.wrote(321, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(324, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(322, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(325, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(323, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4703,26 +4691,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(326, admitted)) return // the gate has refused it
+  if (!x.asked(324, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:289:45').action
-  if (x.asked(327, job.task === taskStart)) {
+  if (x.asked(325, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(328, route !== null)) {
+  if (x.asked(326, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
   const isWithheld = withholds(x, h, job)
-  if (!x.asked(329, !isWithheld)) return // the ring has yet to learn that the right to it has ended
-  if (x.asked(330, has(state.remotes, h))) {
+  if (!x.asked(327, !isWithheld)) return // the ring has yet to learn that the right to it has ended
+  if (x.asked(328, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(331, h === place(x))) {
+  if (x.asked(329, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4743,19 +4731,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(332, hostOf(step) === null || unreachable)) {
+  if (x.asked(330, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(333, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(331, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      334,
+      332,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(335, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(333, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4775,9 +4763,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(336, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(334, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(337, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(335, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4798,12 +4786,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(338, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(336, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(339, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(337, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -5366,14 +5354,14 @@ const sites: readonly Site[] = [
   /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
   /* 65 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'standing != Recognised', reason: 'it cannot change' },
   /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 33, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 36, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 43, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 46, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 53, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 54, column: 5, text: 'survived := false', field: 'survived' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 55, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 57, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
   /* 75 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
   /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
   /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
@@ -5385,358 +5373,356 @@ const sites: readonly Site[] = [
   /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
   /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
   /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 88, column: 8, text: 'interruptsMonitors(job.task)' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 89, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 97, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 98, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 104, column: 8, text: 'Some(h) == place()' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 104, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 108, column: 8, text: 'Some(h) == place()' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 108, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 38, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 114, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 115, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 36, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 45, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 8, text: 'requests == {}' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 92, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 93, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 98, column: 8, text: 'not alive' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 104, column: 8, text: 'alive or over == {}' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 111, column: 8, text: 'node == self' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 119, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 124, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 135, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 142, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 146, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 150, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'not quorate' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 101, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 139, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 17, text: 'n in keys(reports)' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 150, column: 8, text: 'given.hosts != before.hosts' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
-  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 79, column: 10, text: 'exists o in outcomesOf(own, job): o.status == statusPending and isWithdrawable(o.task)', reason: 'none is pending' },
-  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 244 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
-  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
-  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'remotes != {} and idle()' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 8, text: 'aborted' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted and not underWay()' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 292 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 116, column: 11, text: 'aborted and not underWay()' },
-  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := {}', field: 'due' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 296 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 121, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 297 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 124, column: 11, text: 'next != []' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 8, text: 'size(actions) > 1' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 10, text: 'size(absent) >= size(members)' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 5, text: 'due := {}', field: 'due' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 302 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 160, column: 21, text: 'isFull(h)' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 304 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 170, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 312 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 197, column: 11, text: 'unblockedLasting() != {}' },
-  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 8, text: 'planned == None' },
-  /* 314 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 239, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 315 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'plan.begins' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'job.task == taskStart' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'route != None' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 296, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 8, text: 'h in remotes' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 337 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 338 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 339 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 340 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'members := {}', field: 'members' },
-  /* 342 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 5, text: 'members := all', field: 'members' },
-  /* 344 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 347 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 8, text: 'self in keys(reports)' },
-  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 8, text: 'not now' },
-  /* 349 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 240, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 350 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 354 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 359 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
-  /* 360 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
-  /* 361 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
-  /* 362 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
-  /* 363 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
-  /* 364 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 365 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
-  /* 366 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
-  /* 367 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
-  /* 368 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
-  /* 369 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 370 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
-  /* 371 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
-  /* 372 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
-  /* 373 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 374 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
-  /* 375 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
-  /* 376 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
-  /* 377 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
-  /* 378 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
-  /* 379 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
-  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 383 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'done and action != "on"' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 388 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 389 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 392 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 393 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node not in online()' },
-  /* 394 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 395 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 47, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 66, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 398 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 67, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 399 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 72, column: 8, text: 'hasChanged' },
-  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'phase == Acting' },
-  /* 401 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 77, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 80, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 87, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 92, column: 10, text: 'outcomesOf(own, job) == []' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 433 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 436 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 38, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 114, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 36, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 45, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 8, text: 'requests == {}' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 92, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 93, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 98, column: 8, text: 'not alive' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 104, column: 8, text: 'alive or over == {}' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 111, column: 8, text: 'node == self' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 119, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 124, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 135, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 142, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 146, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 150, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'not quorate' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 101, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 139, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 17, text: 'n in keys(reports)' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 150, column: 8, text: 'given.hosts != before.hosts' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 186 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 191 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'remotes != {} and idle()' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 8, text: 'aborted' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted and not underWay()' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 290 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 116, column: 11, text: 'aborted and not underWay()' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := {}', field: 'due' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 121, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 295 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 124, column: 11, text: 'next != []' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 8, text: 'size(actions) > 1' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 10, text: 'size(absent) >= size(members)' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 5, text: 'due := {}', field: 'due' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 300 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 160, column: 21, text: 'isFull(h)' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 302 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 170, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 310 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 197, column: 11, text: 'unblockedLasting() != {}' },
+  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 8, text: 'planned == None' },
+  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 239, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'plan.begins' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'job.task == taskStart' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'route != None' },
+  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 296, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 8, text: 'h in remotes' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 337 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'members := {}', field: 'members' },
+  /* 340 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 5, text: 'members := all', field: 'members' },
+  /* 342 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 343 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 345 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 8, text: 'self in keys(reports)' },
+  /* 346 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 8, text: 'not now' },
+  /* 347 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 240, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 348 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 351 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 357 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
+  /* 358 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
+  /* 359 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
+  /* 360 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
+  /* 361 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
+  /* 362 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 363 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
+  /* 364 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
+  /* 365 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
+  /* 366 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
+  /* 367 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 368 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
+  /* 369 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
+  /* 370 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
+  /* 371 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 372 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
+  /* 373 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
+  /* 374 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
+  /* 375 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
+  /* 376 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
+  /* 377 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
+  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 381 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 383 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'done and action != "on"' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 386 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 387 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node not in online()' },
+  /* 392 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 393 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 47, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 66, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 67, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 72, column: 8, text: 'hasChanged' },
+  /* 398 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'phase == Acting' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 77, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 401 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 80, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
+  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 431 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5899,6 +5885,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Announced
     | Inherited
     | ResetUnproven
+    | RunInherited
     | Finished
     | FencingOver
     | RebootBegan
@@ -5995,6 +5982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AnnouncedShape,
     InheritedShape,
     ResetUnprovenShape,
+    RunInheritedShape,
     FinishedShape,
     FencingOverShape,
     RebootBeganShape,

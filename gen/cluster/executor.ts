@@ -41,7 +41,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { isWithdrawable } from '../cluster/agent-order.ts'
+import { codeAfterFailedOrphan, hasOrphanFailed, interruptsMonitors, isWithdrawable } from '../cluster/agent-order.ts'
 import { type ReadyToExit, ReadyToExitShape } from '../cluster/controller.ts'
 import {
   type ActivationsWithdrawn,
@@ -66,6 +66,10 @@ import {
   FallbackBegunShape,
   type Finished,
   FinishedShape,
+  type ForgetOrphan,
+  ForgetOrphanShape,
+  type OrphanEnded,
+  OrphanEndedShape,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
@@ -86,11 +90,13 @@ import {
   cancelsMonitors,
   comparisons,
   failed,
+  isProbe,
   sameResource,
 } from '../cluster/outcomes.ts'
 import { type RecoveryHint, RecoveryHintShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
 import { $hashes } from '../hashes.ts'
-import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } from '../policy/ocf.ts'
+import { roleShownBy, statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } from '../policy/ocf.ts'
+import { promoted, unknown_ } from '../policy/state.ts'
 
 /**
  * The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
@@ -99,7 +105,8 @@ import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } 
  * The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
  * agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.
  *
- * The runtime may delay a call. A start or promotion therefore asks again (`CallDue`), and can be withdrawn until then.
+ * The runtime may delay a call. A start or promotion therefore asks again (`CallDue`), and can be withdrawn until then. A stop or
+ * demotion of its instance withdraws it too.
  *
  * Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
  * (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
@@ -147,10 +154,11 @@ const nextRun$ = maker<NextRun>('kind', 'job')
 const CompareParameters$ = maker<CompareParameters>('kind', 'job')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
+const ForgetOrphan$ = maker<ForgetOrphan>('kind', 'instance')
 const BeginCall$ = maker<BeginCall>('kind', 'job')
+const RunAgent$ = maker<RunAgent>('kind', 'job', 'notice')
 const ActivationsWithdrawn$ = maker<ActivationsWithdrawn>('kind', 'jobs')
 const DropCall$ = maker<DropCall>('kind', 'job')
-const RunAgent$ = maker<RunAgent>('kind', 'job', 'notice')
 const ReadyToExit$ = maker<ReadyToExit>('kind')
 const PromisesChanged$ = maker<PromisesChanged>('kind', 'stops')
 
@@ -202,6 +210,10 @@ export interface ExecutorState {
   readonly notices: SortedMap<Job, RecoveryHint>
   /** Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned. */
   readonly promised: SortedSet<Job>
+  /**
+   * The instances whose last action failed under an earlier daemon, with its task until a probe has reported that.
+   */
+  readonly failedOrphans: SortedMap<Instance, string | null>
   /** The daemon exits once its non-recurring operations have ended. */
   readonly draining: boolean
   readonly armed: SortedSet<Named>
@@ -224,6 +236,7 @@ function fresh(): ExecutorState {
     recurring: emptyMap<Instance, List<Job>>(),
     notices: emptyMap<Job, RecoveryHint>(),
     promised: emptySet<Job>(),
+    failedOrphans: emptyMap<Instance, string | null>(),
     draining: false,
     armed: emptySet(),
   }
@@ -238,6 +251,7 @@ function copy(state: ExecutorState): Open<ExecutorState> {
     recurring: state.recurring,
     notices: state.notices,
     promised: state.promised,
+    failedOrphans: state.failedOrphans,
     draining: state.draining,
     armed: state.armed,
   }
@@ -255,6 +269,7 @@ function react(name: string): Reaction<ExecutorWork> {
     .with('CancelRecurring', () => (x, { body }) => onCancelRecurring(x, body as CancelRecurring))
     .with('again', () => (x, { body }) => onNextRun(x, body as NextRun))
     .with('Ended', () => (x, { body }) => onAgentExited(x, body as AgentExited))
+    .with('OrphanEnded', () => (x, { body }) => onOrphanEnded(x, body as OrphanEnded))
     .with('CallDue', () => (x, { body }) => onCallDue(x, body as CallDue))
     .with('WithdrawActivations', () => (x, { body }) => onWithdrawActivations(x, body as WithdrawActivations))
     .with('Drain', () => x => onDrain(x))
@@ -266,7 +281,7 @@ function react(name: string): Reaction<ExecutorWork> {
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
-    21,
+    28,
     merge(
       recoveryHintsOn(transition, host),
       keepPairs(state.notices, (j, n) => has_(state.running, j) || has_(state.queue, j)),
@@ -280,28 +295,31 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
 /** No stop may announce the restart that an earlier plan had. */
 function onFallbackBegun(x: ExecutorWork): void {
   const { state } = x
-  state.notices = x.wrote(22, emptyMap<Job, RecoveryHint>())
+  state.notices = x.wrote(29, emptyMap<Job, RecoveryHint>())
 }
 
 function onHintSupplied(x: ExecutorWork, { job, notice }: HintSupplied): void {
   const { state } = x
-  state.notices = x.wrote(23, put(state.notices, job, notice))
+  state.notices = x.wrote(30, put(state.notices, job, notice))
 }
 
 /** A comparison of parameters calls no agent, so it does not wait for other operations. */
 function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
-  if (x.asked(24, job.task === taskCompare)) {
+  if (x.asked(31, job.task === taskCompare)) {
     x.emit(CompareParameters$({ kind: 'CompareParameters', job }))
     return
   }
-  if (x.asked(25, job.interval > 0)) {
+  if (x.asked(32, job.interval > 0)) {
     state.recurring = x.wrote(
-      26,
+      33,
       withJobs(state.recurring, job, toList(union(toSet(jobsOfInstance(state.recurring, job)), setOf<Job>([job])))),
     )
-  } else if (x.asked(27, cancelsMonitors(job))) {
+  } else if (x.asked(34, cancelsMonitors(job))) {
     cancelRecurring(x, jobsOfInstance(state.recurring, job))
+    if (x.asked(35, interruptsMonitors(job.task))) {
+      withdraw(x, setOf<Instance>([instanceOfJob(job)]))
+    }
   }
   run(x, job)
 }
@@ -325,52 +343,49 @@ function onNextRun(x: ExecutorWork, { job }: NextRun): void {
 
 function onAgentExited(x: ExecutorWork, { job, ending }: AgentExited): void {
   const { state } = x
-  if (!x.asked(28, has_(state.running, job))) return x.refuse(28) // the operation is not running
+  if (!x.asked(36, has_(state.running, job))) return x.refuse(36) // the operation is not running
   updateAnnouncedRestarts(x, job, ending)
-  report(x, job, ending)
+  const result = afterOrphan(x, job, ending)
+  report(x, job, result)
   endCall(x, job)
+}
+
+function onOrphanEnded(x: ExecutorWork, { instance, task, exitCode }: OrphanEnded): void {
+  const { state } = x
+  if (x.asked(37, hasOrphanFailed(task, exitCode))) {
+    state.failedOrphans = x.wrote(38, put(state.failedOrphans, instance, task))
+  } else if (x.asked(39, !has(state.failedOrphans, instance))) {
+    x.emit(ForgetOrphan$({ kind: 'ForgetOrphan', instance }))
+  }
 }
 
 function onCallDue(x: ExecutorWork, { job }: CallDue): void {
   const { state } = x
-  if (!x.asked(29, has_(state.running, job))) return x.refuse(29) // the call has been withdrawn
-  state.unbegun = x.wrote(30, without(state.unbegun, setOf<Job>([job])))
+  if (!x.asked(40, has_(state.running, job))) return x.refuse(40) // the call has been withdrawn
+  state.unbegun = x.wrote(41, without(state.unbegun, setOf<Job>([job])))
   x.emit(BeginCall$({ kind: 'BeginCall', job }))
 }
 
 function onWithdrawActivations(x: ExecutorWork, { instances }: WithdrawActivations): void {
-  const { state } = x
-  const dropped = only(state.unbegun, job => has(instances, instanceOfJob(job)))
-  let queued: SortedSet<Job> = emptySet<Job>()
-  for (const jobs of keepKeys(state.queue, instances).values) {
-    queued = union(queued, setOf<Job>(jobs.items.filter(job2 => isWithdrawable(job2.task))))
-  }
-  for (const job3 of queued.items) {
-    state.queue = x.wrote(31, minus(state.queue, job3))
-  }
-  x.emit(ActivationsWithdrawn$({ kind: 'ActivationsWithdrawn', jobs: union(queued, dropped) }))
-  for (const job4 of dropped.items) {
-    x.emit(DropCall$({ kind: 'DropCall', job: job4 }))
-    endCall(x, job4)
-  }
+  withdraw(x, instances)
 }
 
 function onDrain(x: ExecutorWork): void {
   const { state } = x
-  state.draining = x.wrote(32, true)
+  state.draining = x.wrote(42, true)
   release(x)
 }
 
 function onSettlingRequested(x: ExecutorWork, { job }: SettlingRequested): void {
   const { state } = x
-  if (!x.asked(33, announcesRestart(x, job))) return x.refuse(33) // the stop announced no local restart
+  if (!x.asked(43, announcesRestart(x, job))) return x.refuse(43) // the stop announced no local restart
   promise(x, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
 function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): void {
   const { state } = x
   // the resource has been started or settled meanwhile
-  if (!x.asked(34, has(state.promised, job))) return x.refuse(34)
+  if (!x.asked(44, has(state.promised, job))) return x.refuse(44)
   settle(x, job, notice)
 }
 
@@ -397,15 +412,68 @@ function run(x: ExecutorWork, job: Job): void {
   }
 }
 
+/**
+ * Lets the first probe after a failed orphan fail. The record stays until the next action, or until the probe of a cleanup.
+ */
+function afterOrphan(x: ExecutorWork, job: Job, ending: AgentResult): AgentResult {
+  const { state } = x
+  const instance = instanceOfJob(job)
+  if (x.asked(7, !has(state.failedOrphans, instance) || !cancelsMonitors(job))) {
+    return ending
+  }
+  const task = valueAt(state.failedOrphans, instance, '139:8')
+  matched: {
+    if (task !== null) {
+      if (x.asked(8, isProbe(job) && job.class !== 'stonith')) {
+        state.failedOrphans = x.wrote(9, put(state.failedOrphans, instance, null))
+        const role = roleShownBy(ending.code)
+        if (x.asked(10, ending.status !== statusDone || role === unknown_)) {
+          return ending
+        }
+        return alter(ending, {
+          code: codeAfterFailedOrphan(task, role === promoted),
+          reason: 'an action from before the restart of the daemon has not succeeded',
+        })
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  state.failedOrphans = x.wrote(11, dropKeys(state.failedOrphans, setOf<Instance>([instance])))
+  x.emit(ForgetOrphan$({ kind: 'ForgetOrphan', instance }))
+  return ending
+}
+
+function withdraw(x: ExecutorWork, instances: SortedSet<Instance>): void {
+  const { state } = x
+  const dropped = only(state.unbegun, job => has(instances, instanceOfJob(job)))
+  let queued: SortedSet<Job> = emptySet<Job>()
+  for (const jobs of keepKeys(state.queue, instances).values) {
+    queued = union(queued, setOf<Job>(jobs.items.filter(job2 => isWithdrawable(job2.task))))
+  }
+  for (const job3 of queued.items) {
+    state.queue = x.wrote(12, minus(state.queue, job3))
+  }
+  if (x.asked(13, size(union(queued, dropped)) !== 0)) {
+    x.emit(ActivationsWithdrawn$({ kind: 'ActivationsWithdrawn', jobs: union(queued, dropped) }))
+  }
+  for (const job4 of dropped.items) {
+    x.emit(DropCall$({ kind: 'DropCall', job: job4 }))
+    endCall(x, job4)
+  }
+}
+
 function endCall(x: ExecutorWork, job: Job): void {
   const { state } = x
-  state.running = x.wrote(7, minus(state.running, job))
-  state.unbegun = x.wrote(8, without(state.unbegun, setOf<Job>([job])))
+  state.running = x.wrote(14, minus(state.running, job))
+  state.unbegun = x.wrote(15, without(state.unbegun, setOf<Job>([job])))
   const next = first(jobsOfInstance(state.queue, job))
   matched: {
     if (next !== null) {
-      if (x.asked(9, size(jobsOfInstance(state.running, job)) === 0)) {
-        state.queue = x.wrote(10, minus(state.queue, next))
+      if (x.asked(16, size(jobsOfInstance(state.running, job)) === 0)) {
+        state.queue = x.wrote(17, minus(state.queue, next))
         run(x, next)
         break matched
       }
@@ -420,14 +488,14 @@ function endCall(x: ExecutorWork, job: Job): void {
 /** Passes a result to the controller, and schedules the next run of a recurring operation. */
 function report(x: ExecutorWork, job: Job, ending: AgentResult): void {
   const { state } = x
-  if (!x.asked(11, job.task !== taskSettle)) return // the result of a settling stop is not recorded
+  if (!x.asked(18, job.task !== taskSettle)) return // the result of a settling stop is not recorded
   // it was cancelled meanwhile, and has found no failure
   if (!x.asked(
-    12,
+    19,
     job.interval === 0 || has_(state.recurring, job) || ending.status === statusDone && failed(job, ending),
   )) return
-  if (x.asked(13, has_(state.recurring, job))) {
-    x.arm(nextRun(job), delay(int(job.interval * 1, '156:51'), '156:30'))
+  if (x.asked(20, has_(state.recurring, job))) {
+    x.arm(nextRun(job), delay(int(job.interval * 1, '189:51'), '189:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
@@ -435,17 +503,17 @@ function report(x: ExecutorWork, job: Job, ending: AgentResult): void {
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
-  if (!x.asked(14, state.draining && !state.running.values.some(all => all.items.some(j => j.interval === 0)))) return
-  state.draining = x.wrote(15, false)
+  if (!x.asked(21, state.draining && !state.running.values.some(all => all.items.some(j => j.interval === 0)))) return
+  state.draining = x.wrote(22, false)
   x.emit(ReadyToExit$({ kind: 'Released' }))
 }
 
 function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
   const { state } = x
-  if (x.asked(16, !same(stops, state.promised))) {
+  if (x.asked(23, !same(stops, state.promised))) {
     x.emit(PromisesChanged$({ kind: 'PromisesChanged', stops }))
   }
-  state.promised = x.wrote(17, stops)
+  state.promised = x.wrote(24, stops)
 }
 
 /**
@@ -454,12 +522,12 @@ function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: AgentResult): void {
   const { state } = x
   if (x.asked(
-    18,
+    25,
     job.task === taskStart && !failed(job, ending) || job.task === taskStop && !announcesRestart(x, job),
   )) {
     promise(x, only(state.promised, j => !sameResource(j, job)))
   }
-  state.notices = x.wrote(19, dropKeys(state.notices, setOf<Job>([job])))
+  state.notices = x.wrote(26, dropKeys(state.notices, setOf<Job>([job])))
 }
 
 /** Runs a settling stop, which informs the agent that the announced restart will not happen. */
@@ -467,7 +535,7 @@ function settle(x: ExecutorWork, stop: Job, notice: RecoveryHint): void {
   const { state } = x
   const job = alter(stop, { task: taskSettle })
   promise(x, without(state.promised, setOf<Job>([stop])))
-  state.notices = x.wrote(20, put(state.notices, job, notice))
+  state.notices = x.wrote(27, put(state.notices, job, notice))
   run(x, job)
 }
 
@@ -480,7 +548,7 @@ function yieldsTo(current: Job, next: Job): boolean {
 
 /** Whether the hint for this stop announces a restart on this node. */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '173:66').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '206:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -494,41 +562,51 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 97, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 98, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 103, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 104, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 106, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'if', file, line: 107, column: 10, text: 'config.callsWait and isWithdrawable(job.task)' },
-  /* 6 */ { kind: 'assign', file, line: 107, column: 58, text: 'unbegun := unbegun + { job }', field: 'unbegun' },
-  /* 7 */ { kind: 'assign', file, line: 142, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 8 */ { kind: 'assign', file, line: 143, column: 5, text: 'unbegun := unbegun - { job }', field: 'unbegun' },
-  /* 9 */ { kind: 'where', file, line: 144, column: 60, text: 'jobsOfInstance(running, job) == []' },
-  /* 10 */ { kind: 'assign', file, line: 145, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 11 */ { kind: 'when', file, line: 153, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
-  /* 12 */ { kind: 'when', file, line: 154, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
-  /* 13 */ { kind: 'if', file, line: 156, column: 8, text: 'has(recurring, job)' },
-  /* 14 */ { kind: 'when', file, line: 165, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 15 */ { kind: 'assign', file, line: 166, column: 5, text: 'draining := false', field: 'draining' },
-  /* 16 */ { kind: 'if', file, line: 180, column: 8, text: 'stops != promised' },
-  /* 17 */ { kind: 'assign', file, line: 181, column: 5, text: 'promised := stops', field: 'promised' },
-  /* 18 */ { kind: 'if', file, line: 190, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
-  /* 19 */ { kind: 'assign', file, line: 193, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 20 */ { kind: 'assign', file, line: 200, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 21 */ { kind: 'assign', file, line: 63, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 22 */ { kind: 'assign', file, line: 68, column: 22, text: 'notices := {}', field: 'notices' },
-  /* 23 */ { kind: 'assign', file, line: 70, column: 34, text: 'notices[job] := notice', field: 'notices' },
-  /* 24 */ { kind: 'if', file, line: 74, column: 8, text: 'job.task == taskCompare' },
-  /* 25 */ { kind: 'if', file, line: 78, column: 8, text: 'job.interval > 0' },
-  /* 26 */ { kind: 'assign', file, line: 79, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
-  /* 27 */ { kind: 'if', file, line: 80, column: 15, text: 'cancelsMonitors(job)' },
-  /* 28 */ { kind: 'when', file, line: 115, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
-  /* 29 */ { kind: 'when', file, line: 122, column: 10, text: 'has(running, job)', reason: 'the call has been withdrawn' },
-  /* 30 */ { kind: 'assign', file, line: 123, column: 5, text: 'unbegun := unbegun - { job }', field: 'unbegun' },
-  /* 31 */ { kind: 'assign', file, line: 133, column: 25, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 32 */ { kind: 'assign', file, line: 161, column: 5, text: 'draining := true', field: 'draining' },
-  /* 33 */ { kind: 'when', file, line: 176, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
-  /* 34 */ { kind: 'when', file, line: 184, column: 10, text: 'job in promised', reason: 'the resource has been started or settled meanwhile' },
+  /* 0 */ { kind: 'assign', file, line: 102, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 103, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 108, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 109, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 111, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'if', file, line: 112, column: 10, text: 'config.callsWait and isWithdrawable(job.task)' },
+  /* 6 */ { kind: 'assign', file, line: 112, column: 58, text: 'unbegun := unbegun + { job }', field: 'unbegun' },
+  /* 7 */ { kind: 'if', file, line: 138, column: 8, text: 'instance not in failedOrphans or not cancelsMonitors(job)' },
+  /* 8 */ { kind: 'where', file, line: 139, column: 50, text: 'isProbe(job) and job.class != "stonith"' },
+  /* 9 */ { kind: 'assign', file, line: 140, column: 7, text: 'failedOrphans[instance] := None', field: 'failedOrphans' },
+  /* 10 */ { kind: 'if', file, line: 142, column: 10, text: 'ending.status != statusDone or role == unknown' },
+  /* 11 */ { kind: 'assign', file, line: 148, column: 5, text: 'failedOrphans := failedOrphans - { instance }', field: 'failedOrphans' },
+  /* 12 */ { kind: 'assign', file, line: 166, column: 25, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 13 */ { kind: 'if', file, line: 167, column: 8, text: 'queued + dropped != {}' },
+  /* 14 */ { kind: 'assign', file, line: 175, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 15 */ { kind: 'assign', file, line: 176, column: 5, text: 'unbegun := unbegun - { job }', field: 'unbegun' },
+  /* 16 */ { kind: 'where', file, line: 177, column: 60, text: 'jobsOfInstance(running, job) == []' },
+  /* 17 */ { kind: 'assign', file, line: 178, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 18 */ { kind: 'when', file, line: 186, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
+  /* 19 */ { kind: 'when', file, line: 187, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
+  /* 20 */ { kind: 'if', file, line: 189, column: 8, text: 'has(recurring, job)' },
+  /* 21 */ { kind: 'when', file, line: 198, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 22 */ { kind: 'assign', file, line: 199, column: 5, text: 'draining := false', field: 'draining' },
+  /* 23 */ { kind: 'if', file, line: 213, column: 8, text: 'stops != promised' },
+  /* 24 */ { kind: 'assign', file, line: 214, column: 5, text: 'promised := stops', field: 'promised' },
+  /* 25 */ { kind: 'if', file, line: 223, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
+  /* 26 */ { kind: 'assign', file, line: 226, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 27 */ { kind: 'assign', file, line: 233, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 28 */ { kind: 'assign', file, line: 67, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 29 */ { kind: 'assign', file, line: 72, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 30 */ { kind: 'assign', file, line: 74, column: 34, text: 'notices[job] := notice', field: 'notices' },
+  /* 31 */ { kind: 'if', file, line: 78, column: 8, text: 'job.task == taskCompare' },
+  /* 32 */ { kind: 'if', file, line: 82, column: 8, text: 'job.interval > 0' },
+  /* 33 */ { kind: 'assign', file, line: 83, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
+  /* 34 */ { kind: 'if', file, line: 84, column: 15, text: 'cancelsMonitors(job)' },
+  /* 35 */ { kind: 'if', file, line: 86, column: 10, text: 'interruptsMonitors(job.task)' },
+  /* 36 */ { kind: 'when', file, line: 120, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
+  /* 37 */ { kind: 'if', file, line: 128, column: 8, text: 'hasOrphanFailed(task, exitCode)' },
+  /* 38 */ { kind: 'assign', file, line: 129, column: 7, text: 'failedOrphans[instance] := Some(task)', field: 'failedOrphans' },
+  /* 39 */ { kind: 'if', file, line: 130, column: 15, text: 'instance not in failedOrphans' },
+  /* 40 */ { kind: 'when', file, line: 154, column: 10, text: 'has(running, job)', reason: 'the call has been withdrawn' },
+  /* 41 */ { kind: 'assign', file, line: 155, column: 5, text: 'unbegun := unbegun - { job }', field: 'unbegun' },
+  /* 42 */ { kind: 'assign', file, line: 194, column: 5, text: 'draining := true', field: 'draining' },
+  /* 43 */ { kind: 'when', file, line: 209, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 44 */ { kind: 'when', file, line: 217, column: 10, text: 'job in promised', reason: 'the resource has been started or settled meanwhile' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -543,6 +621,11 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
     },
     { name: 'notices', shape: { kind: 'map', key: JobShape, of: RecoveryHintShape }, durable: false },
     { name: 'promised', shape: { kind: 'set', of: JobShape }, durable: false },
+    {
+      name: 'failedOrphans',
+      shape: { kind: 'map', key: InstanceShape, of: { kind: 'option', of: { kind: 'text' } } },
+      durable: false,
+    },
     { name: 'draining', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -558,19 +641,21 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
     | ParametersCompared
     | CancelRecurring
     | AgentExited
+    | OrphanEnded
     | CallDue
     | WithdrawActivations
     | Drain
     | SettlingRequested
     | SettlingOrdered,
   emits: RunAgent
+    | ForgetOrphan
+    | ActivationsWithdrawn
+    | DropCall
     | Finished
     | ReadyToExit
     | PromisesChanged
     | CompareParameters
-    | BeginCall
-    | ActivationsWithdrawn
-    | DropCall,
+    | BeginCall,
   messages: never,
 }> = {
   kind: 'machine',
@@ -590,6 +675,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
     ParametersComparedShape,
     CancelRecurringShape,
     AgentExitedShape,
+    OrphanEndedShape,
     CallDueShape,
     WithdrawActivationsShape,
     DrainShape,
@@ -599,13 +685,14 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   sends: [],
   emits: [
     RunAgentShape,
+    ForgetOrphanShape,
+    ActivationsWithdrawnShape,
+    DropCallShape,
     FinishedShape,
     ReadyToExitShape,
     PromisesChangedShape,
     CompareParametersShape,
     BeginCallShape,
-    ActivationsWithdrawnShape,
-    DropCallShape,
   ],
   sites,
   rules,

@@ -3,7 +3,21 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { among, emptySet, size, union } from '../../src/core/ops.ts'
+import {
+  alter,
+  among,
+  append,
+  concat,
+  drop,
+  emptySet,
+  first,
+  has,
+  only,
+  pairs,
+  size,
+  union,
+  without,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -16,15 +30,40 @@ import {
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type ActiveSinceBoot, ActiveSinceBootShape } from '../cluster/gate/roles.ts'
-import { type Inherited, InheritedShape } from '../cluster/messages.ts'
-import { type Instance, InstanceShape, type Job, JobShape } from '../cluster/outcomes.ts'
+import {
+  type StoppingWithoutCib,
+  StoppingWithoutCibShape,
+  type TicketStopsFound,
+  TicketStopsFoundShape,
+  searchForCib,
+} from '../cluster/inheritance/without-cib.ts'
+import {
+  type Finished,
+  FinishedShape,
+  type Inherited,
+  InheritedShape,
+  type RunInherited,
+  RunInheritedShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../cluster/messages.ts'
+import { type Instance, InstanceShape, type Job, JobShape, failed, isProbe, sameResource } from '../cluster/outcomes.ts'
 import { type ResetUnproven, ResetUnprovenShape } from '../cluster/rejoining.ts'
+import { type CibWanted, CibWantedShape, type Described, DescribedShape } from '../cluster/replication/introductions.ts'
 import { $hashes } from '../hashes.ts'
-import type { Cib } from '../policy/cib.ts'
-import { taskMigrateFrom, taskMigrateTo, taskPromote, taskStart } from '../policy/ocf.ts'
+import {
+  exitOk,
+  roleShownBy,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskPromote,
+  taskStart,
+} from '../policy/ocf.ts'
+import { promoted, started } from '../policy/state.ts'
 
 /**
  * Decides what a daemon inherits from its predecessor on the same machine.
@@ -39,7 +78,7 @@ import { taskMigrateFrom, taskMigrateTo, taskPromote, taskStart } from '../polic
  */
 
 const file = 'spec/cluster/inheritance.mu'
-const { int } = partialOps(file)
+const { delay, int, itemAt } = partialOps(file)
 
 /**
  * The boot of the machine in which a record was made. It is unknown if the record is missing, or if the system has no boot ids.
@@ -124,11 +163,14 @@ export const FolderVerdictShape: EnumShape = {
   ],
 }
 
+const cibSearch$ = maker<Named>('kind')
 const ResetUnproven$ = maker<ResetUnproven>('kind')
 const StateMayBeOutdated$ = maker<StateMayBeOutdated>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const Instance$ = maker<Instance>('name', 'number')
 const ActiveSinceBoot$ = maker<ActiveSinceBoot>('kind', 'instances')
+const StoppingWithoutCib$ = maker<StoppingWithoutCib>('kind', 'names')
+const RunInherited$ = maker<RunInherited>('kind', 'job')
 
 export const switchOn: string = 'on'
 
@@ -169,24 +211,22 @@ export function verdictOnFolder(
 }
 
 /**
- * Whether a successor supplies this CIB if its ring has none. Otherwise that is left to the operator. But resources outlive a damaged
- * folder, and a site that waited could not stop them before another site takes over their ticket.
- */
-export function keepsCibInMemory(cib: Cib): boolean {
-  return cib.constraints.items.some(c => c.kind === 'Needs' || c.kind === 'Unowned')
-}
-
-/**
  * How long a daemon stays away from the ring if its predecessor halted `since` ago. Otherwise it could return before the others have
  * fenced it, and hold up their transitions again and again.
  */
 export function absenceLeft(since: number, nodes: number): number {
-  return nodes > 1 ? Math.max(0, int(absenceAfterHalt - since, '94:83')) : 0
+  return nodes > 1 ? Math.max(0, int(absenceAfterHalt - since, '91:83')) : 0
 }
 
 export interface InheritanceConfig {}
 
 export interface InheritanceState {
+  /** The rounds that have not begun, and the operations in flight. */
+  readonly stopRounds: List<SortedSet<Job>>
+  readonly inRound: SortedSet<Job>
+  /** The nodelist has other ring nodes. */
+  readonly hasPeers: boolean
+  readonly isSearching: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -194,9 +234,15 @@ type InheritanceGiven = Given<InheritanceConfig>
 type InheritanceReading = Reading<InheritanceConfig, InheritanceState>
 type InheritanceWork = Work<InheritanceConfig, InheritanceState>
 
+const cibSearch: Named = cibSearch$({ kind: 'cibSearch' })
+
 /** The state before `start`. */
 function fresh(): InheritanceState {
   return {
+    stopRounds: List.of<SortedSet<Job>>(),
+    inRound: emptySet<Job>(),
+    hasPeers: true,
+    isSearching: false,
     armed: emptySet(),
   }
 }
@@ -204,6 +250,10 @@ function fresh(): InheritanceState {
 /** A state to write to. */
 function copy(state: InheritanceState): Open<InheritanceState> {
   return {
+    stopRounds: state.stopRounds,
+    inRound: state.inRound,
+    hasPeers: state.hasPeers,
+    isSearching: state.isSearching,
     armed: state.armed,
   }
 }
@@ -213,6 +263,12 @@ function react(name: string): Reaction<InheritanceWork> {
   return match<string, Reaction<InheritanceWork>>(name)
     .with('start', () => () => {})
     .with('RecordsFound', () => (x, { body }) => onRecordsFound(x, body as RecordsFound))
+    .with('TicketStopsFound', () => (x, { body }) => onTicketStopsFound(x, body as TicketStopsFound))
+    .with('Described', () => (x, { body }) => onDescribed(x, body as Described))
+    .with('CibWanted', () => x => onCibWanted(x))
+    .with('cibSearch', () => x => onCibSearch(x))
+    .with('Synchronized', () => x => onSynchronized(x))
+    .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -221,13 +277,13 @@ function onRecordsFound(
   { lastStart, active, remembered, rememberedIn, starts, finishedStart }: RecordsFound,
 ): void {
   const sameBoot = active.items.some(one => one.boot === 'ThisBoot')
-  if (x.asked(0, lastStart !== 'EarlierBoot' || sameBoot)) {
+  if (x.asked(4, lastStart !== 'EarlierBoot' || sameBoot)) {
     x.emit(ResetUnproven$({ kind: 'ResetUnproven' }))
   }
-  if (x.asked(1, finishedStart !== starts)) {
+  if (x.asked(5, finishedStart !== starts)) {
     x.emit(StateMayBeOutdated$({ kind: 'StateMayBeOutdated' }))
   }
-  if (x.asked(2, size(active) !== 0)) {
+  if (x.asked(6, size(active) !== 0)) {
     x.emit(Inherited$({
       kind: 'Inherited',
       probes: mapOf<Job, boolean>(active.items.map(one2 => [one2.probe, one2.changed] as const)),
@@ -242,9 +298,122 @@ function onRecordsFound(
     ),
     mayBeThisBoot(rememberedIn) ? remembered : emptySet<Instance>(),
   )
-  if (x.asked(3, size(instances) !== 0)) {
+  if (x.asked(7, size(instances) !== 0)) {
     x.emit(ActiveSinceBoot$({ kind: 'ActiveSinceBoot', instances }))
   }
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function onTicketStopsFound(x: InheritanceWork, { stops, probes }: TicketStopsFound): void {
+  const { state } = x
+  let due: SortedSet<string> = emptySet<string>()
+  for (const round2 of stops.items) {
+    let jobs: SortedSet<Job> = emptySet<Job>()
+    for (const one of round2.items) {
+      jobs = union(
+        jobs,
+        setOf<Job>(
+          probes.items.filter(p => p.name === one.name).map(
+            p => alter(p, { task: one.task, timeout: one.timeout, expected: exitOk })
+          ),
+        ),
+      )
+    }
+    state.stopRounds = x.wrote(8, append(state.stopRounds, jobs))
+    due = union(due, setOf<string>(jobs.items.map(job => job.name)))
+  }
+  state.stopRounds = x.wrote(
+    9,
+    size(due) === 0
+      ? List.of<SortedSet<Job>>()
+      : concat(List.of<SortedSet<Job>>(only(probes, p2 => has(due, p2.name))), state.stopRounds),
+  )
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function onDescribed(x: InheritanceWork, { description }: Described): void {
+  const { state } = x
+  state.hasPeers = x.wrote(
+    10,
+    size(new List<NodeId>(pairs(description.file.names).filter(([n, one]) => !one.satellite).map(([n, one]) => n))) > 1,
+  )
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function onCibWanted(x: InheritanceWork): void {
+  const { state } = x
+  // nothing has to stop, or this has been seen on an earlier ring
+  if (!x.asked(11, size(state.stopRounds) !== 0 && !state.isSearching)) return x.refuse(11)
+  state.isSearching = x.wrote(12, true)
+  if (x.asked(13, state.hasPeers)) {
+    x.arm(cibSearch, delay(searchForCib, 'spec/cluster/inheritance/without-cib.mu:58:19'))
+  } else {
+    beginStops(x)
+  }
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function onCibSearch(x: InheritanceWork): void {
+  beginStops(x)
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function onSynchronized(x: InheritanceWork): void {
+  const { state } = x
+  state.stopRounds = x.wrote(14, List.of<SortedSet<Job>>())
+  state.inRound = x.wrote(15, emptySet<Job>())
+  x.cancel(cibSearch)
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function onFinished(x: InheritanceWork, { job, ending }: Finished): void {
+  const { state } = x
+  if (!x.asked(16, has(state.inRound, job))) return x.refuse(16) // the operation is the controller's
+  state.inRound = x.wrote(17, without(state.inRound, setOf<Job>([job])))
+  if (x.asked(18, isProbe(job) && !failed(job, ending))) {
+    const role = roleShownBy(ending.code)
+    state.stopRounds = x.wrote(
+      19,
+      new List<SortedSet<Job>>(
+        state.stopRounds.items.map(round2 => only(round2, j => !sameResource(j, job) || role >= roleEndedBy(j))),
+      ),
+    )
+  }
+  if (x.asked(20, size(state.inRound) === 0)) {
+    beginRound(x)
+  }
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function beginStops(x: InheritanceWork): void {
+  const { state } = x
+  x.emit(StoppingWithoutCib$({
+    kind: 'StoppingWithoutCib',
+    names: setOf<string>(
+      itemAt(state.stopRounds, 0, 'spec/cluster/inheritance/without-cib.mu:68:58').items.map(job => job.name),
+    ),
+  }))
+  beginRound(x)
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function beginRound(x: InheritanceWork): void {
+  const { state } = x
+  state.stopRounds = x.wrote(0, new List<SortedSet<Job>>(state.stopRounds.items.filter(round2 => size(round2) !== 0)))
+  if (!x.asked(1, first(state.stopRounds) !== null)) return // all have ended
+  const round3 = first(state.stopRounds)
+  if (round3 !== null) {
+    state.inRound = x.wrote(2, round3)
+    state.stopRounds = x.wrote(3, drop(state.stopRounds, 1))
+    for (const job of round3.items) {
+      x.emit(RunInherited$({ kind: 'RunInherited', job }))
+    }
+  } else {}
+}
+
+/** spec/cluster/inheritance/without-cib.mu */
+function roleEndedBy(job: Job): number {
+  return job.task === taskDemote ? promoted : started
 }
 
 const settings: Settings<InheritanceConfig> = {
@@ -254,22 +423,44 @@ const settings: Settings<InheritanceConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 48, column: 8, text: 'lastStart != EarlierBoot or sameBoot' },
-  /* 1 */ { kind: 'if', file, line: 49, column: 8, text: 'finishedStart != starts' },
-  /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'active != {}' },
-  /* 3 */ { kind: 'if', file, line: 57, column: 8, text: 'instances != {}' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 72, column: 5, text: 'stopRounds := [round for round in stopRounds where round != {}]', field: 'stopRounds' },
+  /* 1 */ { kind: 'when', file: 'spec/cluster/inheritance/without-cib.mu', line: 73, column: 10, text: 'first(stopRounds) is Some(round)', reason: 'all have ended' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 74, column: 5, text: 'inRound := round', field: 'inRound' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 75, column: 5, text: 'stopRounds := drop(stopRounds, 1)', field: 'stopRounds' },
+  /* 4 */ { kind: 'if', file, line: 47, column: 8, text: 'lastStart != EarlierBoot or sameBoot' },
+  /* 5 */ { kind: 'if', file, line: 48, column: 8, text: 'finishedStart != starts' },
+  /* 6 */ { kind: 'if', file, line: 50, column: 8, text: 'active != {}' },
+  /* 7 */ { kind: 'if', file, line: 56, column: 8, text: 'instances != {}' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 46, column: 7, text: 'stopRounds := append(stopRounds, jobs)', field: 'stopRounds' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 49, column: 5, text: 'stopRounds := if due == {} then [] else [{ p for p in probes where p.name in due }] + stopRounds', field: 'stopRounds' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 52, column: 5, text: 'hasPeers := size([n for n, one in description.file.names where not one.satellite]) > 1', field: 'hasPeers' },
+  /* 11 */ { kind: 'when', file: 'spec/cluster/inheritance/without-cib.mu', line: 56, column: 10, text: 'stopRounds != [] and not isSearching', reason: 'nothing has to stop, or this has been seen on an earlier ring' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 57, column: 5, text: 'isSearching := true', field: 'isSearching' },
+  /* 13 */ { kind: 'if', file: 'spec/cluster/inheritance/without-cib.mu', line: 58, column: 8, text: 'hasPeers' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 62, column: 5, text: 'stopRounds := []', field: 'stopRounds' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 63, column: 5, text: 'inRound := {}', field: 'inRound' },
+  /* 16 */ { kind: 'when', file: 'spec/cluster/inheritance/without-cib.mu', line: 80, column: 10, text: 'job in inRound', reason: 'the operation is the controller\'s' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 81, column: 5, text: 'inRound := inRound - { job }', field: 'inRound' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/inheritance/without-cib.mu', line: 82, column: 8, text: 'isProbe(job) and not failed(job, ending)' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/inheritance/without-cib.mu', line: 84, column: 7, text: 'stopRounds := [ { j for j in round where not sameResource(j, job) or role >= roleEndedBy(j) } for round in stopRounds ]', field: 'stopRounds' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/inheritance/without-cib.mu', line: 89, column: 8, text: 'inRound == {}' },
 ]
 
 const rules: Rules<InheritanceConfig, InheritanceState> = {
-  state: [],
+  state: [
+    { name: 'stopRounds', shape: { kind: 'list', of: { kind: 'set', of: JobShape } }, durable: false },
+    { name: 'inRound', shape: { kind: 'set', of: JobShape }, durable: false },
+    { name: 'hasPeers', shape: { kind: 'bool' }, durable: false },
+    { name: 'isSearching', shape: { kind: 'bool' }, durable: false },
+  ],
   fresh,
   react,
   draft: (before, write) => produce<InheritanceState, Open<InheritanceState>>(before, write),
 }
 
 export const Inheritance: Machine<InheritanceConfig, InheritanceState, {
-  hears: RecordsFound,
-  emits: ResetUnproven | StateMayBeOutdated | Inherited | ActiveSinceBoot,
+  hears: RecordsFound | TicketStopsFound | Described | CibWanted | Synchronized | Finished,
+  emits: StoppingWithoutCib | RunInherited | ResetUnproven | StateMayBeOutdated | Inherited | ActiveSinceBoot,
   messages: never,
 }> = {
   kind: 'machine',
@@ -279,11 +470,18 @@ export const Inheritance: Machine<InheritanceConfig, InheritanceState, {
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [],
+  timers: [{ kind: 'record', name: 'cibSearch', tag: true, fields: [] }],
   receives: [],
-  hears: [RecordsFoundShape],
+  hears: [RecordsFoundShape, TicketStopsFoundShape, DescribedShape, CibWantedShape, SynchronizedShape, FinishedShape],
   sends: [],
-  emits: [ResetUnprovenShape, StateMayBeOutdatedShape, InheritedShape, ActiveSinceBootShape],
+  emits: [
+    StoppingWithoutCibShape,
+    RunInheritedShape,
+    ResetUnprovenShape,
+    StateMayBeOutdatedShape,
+    InheritedShape,
+    ActiveSinceBootShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

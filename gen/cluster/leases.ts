@@ -157,6 +157,13 @@ const Grant$ = maker<Grant>('place', 'standby', 'leased')
 const LeaseExpired$ = maker<LeaseExpired>('kind', 'ticket')
 const Expired$ = maker<ControllerMessage>('kind', 'ring', 'ticket', 'place')
 
+export function withLater(
+  some: SortedMap<string, SequenceNumber>,
+  others: SortedMap<string, SequenceNumber>,
+): SortedMap<string, SequenceNumber> {
+  return merge(some, keepPairs(others, (t, p) => !has(some, t) || precedes(valueAt(some, t, '31:68'), p)))
+}
+
 export interface LeasesConfig {}
 
 export interface LeasesState {
@@ -172,6 +179,10 @@ export interface LeasesState {
   readonly grants: SortedMap<string, Grant>
   /** The latest revocation or expiry of each ticket, likewise. */
   readonly revocations: SortedMap<string, SequenceNumber>
+  /**
+   * The expiries on this node that have not been delivered. If the ring ends first, the next `TicketReport` has them as revocations.
+   */
+  readonly expiries: SortedMap<string, SequenceNumber>
   /** The current ring, and the number of grants made on it. */
   readonly position: SequenceNumber
   /** How long the messages that are being delivered have waited in this node's queue. */
@@ -206,6 +217,7 @@ function fresh({ self }: LeasesGiven): LeasesState {
     held: emptyMap<string, Grant>(),
     grants: emptyMap<string, Grant>(),
     revocations: emptyMap<string, SequenceNumber>(),
+    expiries: emptyMap<string, SequenceNumber>(),
     position: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
     lag: 0,
     unrenewed: emptySet<string>(),
@@ -224,6 +236,7 @@ function copy(state: LeasesState): Open<LeasesState> {
     held: state.held,
     grants: state.grants,
     revocations: state.revocations,
+    expiries: state.expiries,
     position: state.position,
     lag: state.lag,
     unrenewed: state.unrenewed,
@@ -274,16 +287,16 @@ function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void 
   for (const ticket of tickets.items) {
     x.arm(memberSilence(ticket), 7000)
   }
-  if (!x.asked(24, !subset(tickets, state.hostedTickets))) return x.refuse(24) // they are known
-  state.hostedTickets = x.wrote(25, union(state.hostedTickets, tickets))
-  state.managedTickets = x.wrote(26, union(state.managedTickets, tickets))
+  if (!x.asked(26, !subset(tickets, state.hostedTickets))) return x.refuse(26) // they are known
+  state.hostedTickets = x.wrote(27, union(state.hostedTickets, tickets))
+  state.managedTickets = x.wrote(28, union(state.managedTickets, tickets))
   reportMembers(x)
 }
 
 /** spec/cluster/ticket-members.mu */
 function onMemberSilence(x: LeasesWork, { ticket }: MemberSilence): void {
   const { state } = x
-  state.hostedTickets = x.wrote(27, without(state.hostedTickets, setOf<string>([ticket])))
+  state.hostedTickets = x.wrote(29, without(state.hostedTickets, setOf<string>([ticket])))
   reportMembers(x)
 }
 
@@ -312,34 +325,34 @@ function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
 
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
-  state.position = x.wrote(28, SequenceNumber$({ ring, index: 0 }))
-  state.memberHosts = x.wrote(29, emptyMap<NodeId, SortedSet<string>>())
+  state.position = x.wrote(30, SequenceNumber$({ ring, index: 0 }))
+  state.memberHosts = x.wrote(31, emptyMap<NodeId, SortedSet<string>>())
 }
 
 function onTakeDeliveries(x: LeasesWork, { waited }: TakeDeliveries): void {
   const { state } = x
-  state.lag = x.wrote(30, waited)
+  state.lag = x.wrote(32, waited)
 }
 
 /** A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message. */
 function onWatchGrants(x: LeasesWork): void {
   const { state } = x
-  if (x.asked(31, !subset(keysOf(state.grants), keysOf(state.held)))) {
+  if (x.asked(33, !subset(keysOf(state.grants), keysOf(state.held)))) {
     x.emit(GrantInDoubt$({ kind: 'GrantInDoubt' }))
-  } else if (x.asked(32, state.grants.values.some(g => !g.leased))) {
+  } else if (x.asked(34, state.grants.values.some(g => !g.leased))) {
     x.emit(LookAhead$({ kind: 'LookAhead' }))
   }
 }
 
 function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   const { state } = x
-  if (!x.asked(33, msg.kind === 'Asked')) return x.refuse(33) // it is no revocation
+  if (!x.asked(35, msg.kind === 'Asked')) return x.refuse(35) // it is no revocation
   if (msg.kind === 'Asked') {
     const { order } = msg
-    if (!x.asked(34, order.kind === 'SetTicket')) return x.refuse(34) // it is no revocation
+    if (!x.asked(36, order.kind === 'SetTicket')) return x.refuse(36) // it is no revocation
     if (order.kind === 'SetTicket') {
       const { ticket, granted } = order
-      if (x.asked(35, !granted && has(keysOf(state.grants), ticket))) {
+      if (x.asked(37, !granted && has(keysOf(state.grants), ticket))) {
         x.emit(GrantInDoubt$({ kind: 'GrantInDoubt' }))
       }
     } else {}
@@ -348,22 +361,23 @@ function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
 
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
-  if (!x.asked(36, !established)) return x.refuse(36) // the state belongs to this cluster
-  state.revoked = x.wrote(37, emptyMap<string, SequenceNumber>())
-  state.managedTickets = x.wrote(38, state.hostedTickets)
+  if (!x.asked(38, !established)) return x.refuse(38) // the state belongs to this cluster
+  state.revoked = x.wrote(39, emptyMap<string, SequenceNumber>())
+  state.managedTickets = x.wrote(40, state.hostedTickets)
 }
 
 /** `TicketReport` is sent before the controller's report, so the tickets are known before the first transition. */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
-  state.grants = x.wrote(39, emptyMap<string, Grant>())
-  state.revocations = x.wrote(40, emptyMap<string, SequenceNumber>())
-  state.doubtedLeases = x.wrote(41, emptySet<string>())
+  state.grants = x.wrote(41, emptyMap<string, Grant>())
+  state.revocations = x.wrote(42, emptyMap<string, SequenceNumber>())
+  state.doubtedLeases = x.wrote(43, emptySet<string>())
   publish(x)
-  if (x.asked(42, size(state.held) !== 0 || size(state.revoked) !== 0)) {
+  const ended = withLater(state.revoked, state.expiries)
+  if (x.asked(44, size(state.held) !== 0 || size(ended) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
-      word: TicketReport$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
+      word: TicketReport$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: ended }),
     }))
   }
   reportDoubts(x)
@@ -371,8 +385,8 @@ function onSynchronized(x: LeasesWork): void {
 
 function onClockStepped(x: LeasesWork): void {
   const { state } = x
-  state.unrenewed = x.wrote(43, setOf<string>(pairs(state.held).filter(([t, g]) => g.leased).map(([t, g]) => t)))
-  if (x.asked(44, size(state.unrenewed) !== 0)) {
+  state.unrenewed = x.wrote(45, setOf<string>(pairs(state.held).filter(([t, g]) => g.leased).map(([t, g]) => t)))
+  if (x.asked(46, size(state.unrenewed) !== 0)) {
     x.emit(LeasesLapsed$({ kind: 'LeasesLapsed', tickets: state.unrenewed }))
   }
   reportDoubts(x)
@@ -383,22 +397,22 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
   matched: {
     if (msg.kind === 'Holds') {
       const { ring, grants: theirs, revoked: theirRevocations } = msg
-      if (x.asked(45, same(ring, state.position.ring))) {
+      if (x.asked(47, same(ring, state.position.ring))) {
         mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
-      if (x.asked(46, same(ring2, state.position.ring))) {
+      if (x.asked(48, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, place]]))
         break matched
       }
     }
     if (msg.kind === 'LeasesDoubted') {
       const { ring: ring3, tickets } = msg
-      if (x.asked(47, same(ring3, state.position.ring))) {
-        state.doubtedLeases = x.wrote(48, union(state.doubtedLeases, tickets))
+      if (x.asked(49, same(ring3, state.position.ring))) {
+        state.doubtedLeases = x.wrote(50, union(state.doubtedLeases, tickets))
         mergeOfLeases(x, emptyMap<string, Grant>(), emptyMap<string, SequenceNumber>())
         break matched
       }
@@ -411,10 +425,10 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
 }
 
 function onSubmitRequest(x: LeasesWork, { order }: SubmitRequest): void {
-  if (!x.asked(49, order.kind === 'LeaseTicket')) return x.refuse(49) // the request is not for a lease
+  if (!x.asked(51, order.kind === 'LeaseTicket')) return x.refuse(51) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '142:5'))
+    x.arm(expires(ticket), delay(validFor, '147:5'))
   } else {}
 }
 
@@ -424,17 +438,17 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     if (order.kind === 'LeaseTicket') {
       const { ticket, validFor, standby } = order
       grant(x, ticket, standby, true)
-      if (x.asked(50, from2 !== self)) {
-        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '149:59')), '149:27'))
+      if (x.asked(52, from2 !== self)) {
+        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '154:59')), '154:27'))
       }
-      if (x.asked(51, !has(state.armed, expires(ticket)))) {
+      if (x.asked(53, !has(state.armed, expires(ticket)))) {
         expire(x, ticket)
       }
       break matched
     }
     if (order.kind === 'SetTicket') {
       const { ticket: ticket2, granted, standby: standby2 } = order
-      if (x.asked(52, granted)) {
+      if (x.asked(54, granted)) {
         grant(x, ticket2, standby2, false)
       } else {
         revoke(x, ticket2)
@@ -443,7 +457,7 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     }
     if (order.kind === 'SetTicketStandby') {
       const { ticket: ticket3, on } = order
-      if (x.asked(53, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '157:67').leased)) {
+      if (x.asked(55, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '162:67').leased)) {
         x.emit(ApplyRequest$({
           kind: 'Obey',
           order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
@@ -541,42 +555,40 @@ function mergeOfLeases(
   theirRevocations: SortedMap<string, SequenceNumber>,
 ): void {
   const { state } = x
-  state.revocations = x.wrote(
-    10,
-    merge(
-      state.revocations,
-      keepPairs(
-        theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '118:92'), p),
-      ),
+  state.revocations = x.wrote(10, withLater(state.revocations, theirRevocations))
+  state.expiries = x.wrote(
+    11,
+    keepPairs(
+      state.expiries,
+      (t, p) => !has(state.revocations, t) || precedes(valueAt(state.revocations, t, '123:84'), p),
     ),
   )
   state.grants = x.wrote(
-    11,
+    12,
     valid(
       x,
       merge(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '120:82').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '125:82').place, g.place),
         ),
       ),
     ),
   )
   state.held = x.wrote(
-    12,
+    13,
     valid(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '123:96').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '128:96').place),
       ),
     ),
   )
-  state.held = x.wrote(13, valid(x, merge(keepPairs(state.grants, (t4, g3) => !g3.leased), state.held)))
-  state.unrenewed = x.wrote(14, intersect(state.unrenewed, keysOf(state.held)))
-  state.doubtedLeases = x.wrote(15, intersect(state.doubtedLeases, keysOf(state.grants)))
+  state.held = x.wrote(14, valid(x, merge(keepPairs(state.grants, (t4, g3) => !g3.leased), state.held)))
+  state.unrenewed = x.wrote(15, intersect(state.unrenewed, keysOf(state.held)))
+  state.doubtedLeases = x.wrote(16, intersect(state.doubtedLeases, keysOf(state.grants)))
   publish(x)
 }
 
@@ -592,22 +604,22 @@ function publish(x: LeasesWork): void {
 
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(16, alter(state.position, { index: int(state.position.index + 1, '166:23') }))
-  state.held = x.wrote(17, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
-  state.unrenewed = x.wrote(18, without(state.unrenewed, setOf<string>([ticket])))
-  state.doubtedLeases = x.wrote(19, without(state.doubtedLeases, setOf<string>([ticket])))
+  state.position = x.wrote(17, alter(state.position, { index: int(state.position.index + 1, '171:23') }))
+  state.held = x.wrote(18, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
+  state.unrenewed = x.wrote(19, without(state.unrenewed, setOf<string>([ticket])))
+  state.doubtedLeases = x.wrote(20, without(state.doubtedLeases, setOf<string>([ticket])))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, SequenceNumber>())
 }
 
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
-    20,
+    21,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '175:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '180:65').ring, state.position.ring),
   )) {
-    state.revoked = x.wrote(21, put(state.revoked, ticket, state.position))
+    state.revoked = x.wrote(22, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, state.position]]))
 }
@@ -615,7 +627,7 @@ function revoke(x: LeasesWork, ticket: string): void {
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(22, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '183:35').leased)) return
+  if (!x.asked(23, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '188:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -623,10 +635,11 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '185:76').place,
+      place: valueAt(state.held, ticket, '190:76').place,
     }),
   }))
-  state.held = x.wrote(23, dropKeys(state.held, setOf<string>([ticket])))
+  state.expiries = x.wrote(24, put(state.expiries, ticket, valueAt(state.held, ticket, '191:25').place))
+  state.held = x.wrote(25, dropKeys(state.held, setOf<string>([ticket])))
   x.emit(LeasesLapsed$({ kind: 'LeasesLapsed', tickets: setOf<string>([ticket]) }))
 }
 
@@ -639,7 +652,7 @@ function isHosted({ state }: LeasesReading, ticket: string): boolean {
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '131:74'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '136:74'), g.place),
   )
 }
 
@@ -659,51 +672,53 @@ const sites: readonly Site[] = [
   /* 6 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 69, column: 61, text: 'managedTickets := managedTickets - { ticket }', field: 'managedTickets' },
   /* 7 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 70, column: 49, text: 'ring == position.ring and host == self' },
   /* 8 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 75, column: 51, text: 'ring == position.ring and caller == self' },
-  /* 9 */ { kind: 'when', file, line: 98, column: 10, text: 'unrenewed != {}', reason: 'there is no doubt' },
-  /* 10 */ { kind: 'assign', file, line: 116, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
-  /* 11 */ { kind: 'assign', file, line: 119, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
-  /* 12 */ { kind: 'assign', file, line: 123, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
-  /* 13 */ { kind: 'assign', file, line: 124, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 14 */ { kind: 'assign', file, line: 125, column: 5, text: 'unrenewed := unrenewed & keys(held)', field: 'unrenewed' },
-  /* 15 */ { kind: 'assign', file, line: 126, column: 5, text: 'doubtedLeases := doubtedLeases & keys(grants)', field: 'doubtedLeases' },
-  /* 16 */ { kind: 'assign', file, line: 166, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 17 */ { kind: 'assign', file, line: 167, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 18 */ { kind: 'assign', file, line: 168, column: 5, text: 'unrenewed := unrenewed - { ticket }', field: 'unrenewed' },
-  /* 19 */ { kind: 'assign', file, line: 169, column: 5, text: 'doubtedLeases := doubtedLeases - { ticket }', field: 'doubtedLeases' },
-  /* 20 */ { kind: 'if', file, line: 175, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 21 */ { kind: 'assign', file, line: 176, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 22 */ { kind: 'when', file, line: 183, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 23 */ { kind: 'assign', file, line: 186, column: 5, text: 'held := held - { ticket }', field: 'held' },
-  /* 24 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 45, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 46, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 47, column: 5, text: 'managedTickets := managedTickets + tickets', field: 'managedTickets' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 51, column: 5, text: 'hostedTickets := hostedTickets - { ticket }', field: 'hostedTickets' },
-  /* 28 */ { kind: 'assign', file, line: 55, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
-  /* 29 */ { kind: 'assign', file, line: 56, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
-  /* 30 */ { kind: 'assign', file, line: 59, column: 31, text: 'lag := waited', field: 'lag' },
-  /* 31 */ { kind: 'if', file, line: 63, column: 8, text: 'not keys(grants) subset keys(held)' },
-  /* 32 */ { kind: 'if', file, line: 65, column: 15, text: 'exists _, g in grants: not g.leased' },
-  /* 33 */ { kind: 'when', file, line: 70, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 34 */ { kind: 'when', file, line: 70, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 35 */ { kind: 'if', file, line: 71, column: 8, text: 'not granted and ticket in keys(grants)' },
-  /* 36 */ { kind: 'when', file, line: 75, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
-  /* 37 */ { kind: 'assign', file, line: 76, column: 5, text: 'revoked := {}', field: 'revoked' },
-  /* 38 */ { kind: 'assign', file, line: 77, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
-  /* 39 */ { kind: 'assign', file, line: 82, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 40 */ { kind: 'assign', file, line: 83, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 41 */ { kind: 'assign', file, line: 84, column: 5, text: 'doubtedLeases := {}', field: 'doubtedLeases' },
-  /* 42 */ { kind: 'if', file, line: 86, column: 8, text: 'held != {} or revoked != {}' },
-  /* 43 */ { kind: 'assign', file, line: 93, column: 5, text: 'unrenewed := { t for t, g in held where g.leased }', field: 'unrenewed' },
-  /* 44 */ { kind: 'if', file, line: 94, column: 8, text: 'unrenewed != {}' },
-  /* 45 */ { kind: 'where', file, line: 104, column: 58, text: 'ring == position.ring' },
-  /* 46 */ { kind: 'where', file, line: 105, column: 42, text: 'ring == position.ring' },
-  /* 47 */ { kind: 'where', file, line: 106, column: 42, text: 'ring == position.ring' },
-  /* 48 */ { kind: 'assign', file, line: 107, column: 9, text: 'doubtedLeases := doubtedLeases + tickets', field: 'doubtedLeases' },
-  /* 49 */ { kind: 'when', file, line: 141, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 50 */ { kind: 'if', file, line: 149, column: 12, text: 'from != self' },
-  /* 51 */ { kind: 'if', file, line: 150, column: 12, text: 'not armed(expires(ticket))' },
-  /* 52 */ { kind: 'if', file, line: 152, column: 49, text: 'granted' },
-  /* 53 */ { kind: 'where', file, line: 157, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
+  /* 9 */ { kind: 'when', file, line: 104, column: 10, text: 'unrenewed != {}', reason: 'there is no doubt' },
+  /* 10 */ { kind: 'assign', file, line: 122, column: 5, text: 'revocations := withLater(revocations, theirRevocations)', field: 'revocations' },
+  /* 11 */ { kind: 'assign', file, line: 123, column: 5, text: 'expiries := { t: p for t, p in expiries where t not in revocations or precedes(revocations[t], p) }', field: 'expiries' },
+  /* 12 */ { kind: 'assign', file, line: 124, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 13 */ { kind: 'assign', file, line: 128, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 14 */ { kind: 'assign', file, line: 129, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 15 */ { kind: 'assign', file, line: 130, column: 5, text: 'unrenewed := unrenewed & keys(held)', field: 'unrenewed' },
+  /* 16 */ { kind: 'assign', file, line: 131, column: 5, text: 'doubtedLeases := doubtedLeases & keys(grants)', field: 'doubtedLeases' },
+  /* 17 */ { kind: 'assign', file, line: 171, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 18 */ { kind: 'assign', file, line: 172, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 19 */ { kind: 'assign', file, line: 173, column: 5, text: 'unrenewed := unrenewed - { ticket }', field: 'unrenewed' },
+  /* 20 */ { kind: 'assign', file, line: 174, column: 5, text: 'doubtedLeases := doubtedLeases - { ticket }', field: 'doubtedLeases' },
+  /* 21 */ { kind: 'if', file, line: 180, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 22 */ { kind: 'assign', file, line: 181, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 23 */ { kind: 'when', file, line: 188, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 24 */ { kind: 'assign', file, line: 191, column: 5, text: 'expiries[ticket] := held[ticket].place', field: 'expiries' },
+  /* 25 */ { kind: 'assign', file, line: 192, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 26 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 45, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 46, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 47, column: 5, text: 'managedTickets := managedTickets + tickets', field: 'managedTickets' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 51, column: 5, text: 'hostedTickets := hostedTickets - { ticket }', field: 'hostedTickets' },
+  /* 30 */ { kind: 'assign', file, line: 60, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
+  /* 31 */ { kind: 'assign', file, line: 61, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
+  /* 32 */ { kind: 'assign', file, line: 64, column: 31, text: 'lag := waited', field: 'lag' },
+  /* 33 */ { kind: 'if', file, line: 68, column: 8, text: 'not keys(grants) subset keys(held)' },
+  /* 34 */ { kind: 'if', file, line: 70, column: 15, text: 'exists _, g in grants: not g.leased' },
+  /* 35 */ { kind: 'when', file, line: 75, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 36 */ { kind: 'when', file, line: 75, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 37 */ { kind: 'if', file, line: 76, column: 8, text: 'not granted and ticket in keys(grants)' },
+  /* 38 */ { kind: 'when', file, line: 80, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
+  /* 39 */ { kind: 'assign', file, line: 81, column: 5, text: 'revoked := {}', field: 'revoked' },
+  /* 40 */ { kind: 'assign', file, line: 82, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
+  /* 41 */ { kind: 'assign', file, line: 87, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 42 */ { kind: 'assign', file, line: 88, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 43 */ { kind: 'assign', file, line: 89, column: 5, text: 'doubtedLeases := {}', field: 'doubtedLeases' },
+  /* 44 */ { kind: 'if', file, line: 92, column: 8, text: 'held != {} or ended != {}' },
+  /* 45 */ { kind: 'assign', file, line: 99, column: 5, text: 'unrenewed := { t for t, g in held where g.leased }', field: 'unrenewed' },
+  /* 46 */ { kind: 'if', file, line: 100, column: 8, text: 'unrenewed != {}' },
+  /* 47 */ { kind: 'where', file, line: 110, column: 58, text: 'ring == position.ring' },
+  /* 48 */ { kind: 'where', file, line: 111, column: 42, text: 'ring == position.ring' },
+  /* 49 */ { kind: 'where', file, line: 112, column: 42, text: 'ring == position.ring' },
+  /* 50 */ { kind: 'assign', file, line: 113, column: 9, text: 'doubtedLeases := doubtedLeases + tickets', field: 'doubtedLeases' },
+  /* 51 */ { kind: 'when', file, line: 146, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 52 */ { kind: 'if', file, line: 154, column: 12, text: 'from != self' },
+  /* 53 */ { kind: 'if', file, line: 155, column: 12, text: 'not armed(expires(ticket))' },
+  /* 54 */ { kind: 'if', file, line: 157, column: 49, text: 'granted' },
+  /* 55 */ { kind: 'where', file, line: 162, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -713,6 +728,7 @@ const rules: Rules<LeasesConfig, LeasesState> = {
     { name: 'held', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape }, durable: false },
+    { name: 'expiries', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape }, durable: false },
     { name: 'position', shape: SequenceNumberShape, durable: false },
     { name: 'lag', shape: { kind: 'duration' }, durable: false },
     { name: 'unrenewed', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },

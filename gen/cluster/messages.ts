@@ -369,6 +369,19 @@ export type DropCall = Rec & { readonly kind: 'DropCall'; readonly job: Job }
 /** The result of `RunAgent`. */
 export type AgentExited = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: AgentResult }
 
+/**
+ * An action that an earlier daemon began has ended, with this exit code or without any. It precedes the results of its instance.
+ */
+export type OrphanEnded = Rec & {
+  readonly kind: 'OrphanEnded'
+  readonly instance: Instance
+  readonly task: string
+  readonly exitCode: number | null
+}
+
+/** To the runtime: the record of that action is no longer needed. */
+export type ForgetOrphan = Rec & { readonly kind: 'ForgetOrphan'; readonly instance: Instance }
+
 /** Comes before the `AgentExited` of a stop whose agent asks for settling stops. */
 export type SettlingRequested = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
@@ -382,6 +395,11 @@ export type Inherited = Rec & {
   readonly probes: SortedMap<Job, boolean>
   readonly sameBoot: boolean
 }
+
+/**
+ * To the controller, while it has no CIB: run this operation of such a resource (see `cluster/inheritance/without-cib`).
+ */
+export type RunInherited = Rec & { readonly kind: 'RunInherited'; readonly job: Job }
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
@@ -531,14 +549,13 @@ export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; reado
 
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/**
- * To the executor: drop the starts and promotions of these instances whose agents have not begun. `ActivationsWithdrawn` answers.
- */
+/** To the executor: drop the starts and promotions of these instances whose agents have not begun. */
 export type WithdrawActivations = Rec & {
   readonly kind: 'WithdrawActivations'
   readonly instances: SortedSet<Instance>
 }
 
+/** From the executor: these operations will have no result. */
 export type ActivationsWithdrawn = Rec & { readonly kind: 'ActivationsWithdrawn'; readonly jobs: SortedSet<Job> }
 
 /** From the executor: the result of an operation. */
@@ -1104,6 +1121,24 @@ export const AgentExitedShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
 }
 
+export const OrphanEndedShape: RecordShape = {
+  kind: 'record',
+  name: 'OrphanEnded',
+  tag: true,
+  fields: [
+    { name: 'instance', shape: InstanceShape },
+    { name: 'task', shape: { kind: 'text' } },
+    { name: 'exitCode', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const ForgetOrphanShape: RecordShape = {
+  kind: 'record',
+  name: 'ForgetOrphan',
+  tag: true,
+  fields: [{ name: 'instance', shape: InstanceShape }],
+}
+
 export const SettlingRequestedShape: RecordShape = {
   kind: 'record',
   name: 'Settles',
@@ -1120,6 +1155,13 @@ export const InheritedShape: RecordShape = {
     { name: 'probes', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } } },
     { name: 'sameBoot', shape: { kind: 'bool' } },
   ],
+}
+
+export const RunInheritedShape: RecordShape = {
+  kind: 'record',
+  name: 'RunInherited',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
 }
 
 export const CompareParametersShape: RecordShape = {
@@ -1496,7 +1538,7 @@ export function isPerishable(order: ClusterRequest): boolean {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '419:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '426:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1536,8 +1578,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '439:44'), valueAt(written, n, '439:64')),
-          '439:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '446:44'), valueAt(written, n, '446:64')),
+          '446:5',
         ),
       }),
     })

@@ -110,6 +110,9 @@ export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 /** To the runtime, before `Execute`: the agent's parameters for an operation. */
 export type ParametersSupplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
+/** To itself, so that the report follows the withdrawals. */
+export type StateDue = Rec & { readonly kind: 'StateDue' }
+
 export const ShutDownSatelliteShape: RecordShape = {
   kind: 'record',
   name: 'Resign',
@@ -128,11 +131,14 @@ export const ParametersSuppliedShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }, { name: 'call', shape: { kind: 'text' } }],
 }
 
+export const StateDueShape: RecordShape = { kind: 'record', name: 'StateDue', tag: true, fields: [] }
+
 const parting$ = maker<Named>('kind')
 const escalation$ = maker<Named>('kind')
 const RemoteStarted$ = maker<RemoteStarted>('kind')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const RestartsPromised$ = maker<RestartsPromised>('kind', 'session', 'stops')
+const StateDue$ = maker<StateDue>('kind')
 const WholeState$ = maker<RemoteReport>('kind', 'own')
 const ParametersSupplied$ = maker<ParametersSupplied>('kind', 'job', 'call')
 const HintSupplied$ = maker<HintSupplied>('kind', 'job', 'notice')
@@ -232,6 +238,7 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
       .with('Working', () => (x, { body, from }) => onRequestState(x, body as RequestState, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
+    .with('StateDue', () => x => onStateDue(x))
     .with('ActivationsWithdrawn', () => (x, { body }) => onActivationsWithdrawn(x, body as ActivationsWithdrawn))
     .with('Direct', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => (x, { body, from }) => onRemoteCommand(x, body as RemoteCommand, from))
@@ -304,6 +311,12 @@ function onRequestState(x: RemoteExecutorWork, { tenure: next, defined }: Reques
     x.send(RestartsPromised$({ kind: 'RestartsPromised', session: next, stops: state.promisedStops }), peer)
   }
   endCommands(x)
+  x.emit(StateDue$({ kind: 'StateDue' }))
+}
+
+function onStateDue(x: RemoteExecutorWork): void {
+  const { state } = x
+  sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
 function onActivationsWithdrawn(x: RemoteExecutorWork, { jobs }: ActivationsWithdrawn): void {
@@ -311,7 +324,6 @@ function onActivationsWithdrawn(x: RemoteExecutorWork, { jobs }: ActivationsWith
   for (const job of jobs.items) {
     state.own = x.wrote(18, withoutPendingOperation(state.own, job))
   }
-  sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
 function onRemoteCommand(
@@ -403,7 +415,6 @@ function onEscalation(x: RemoteExecutorWork): void {
 
 /**
  * A start or promotion may begin only in the session that has ordered it, since the satellite knows of neither quorum nor tickets.
- * The next session begins with the report of what remains.
  */
 function endCommands(x: RemoteExecutorWork): void {
   const { state } = x
@@ -412,9 +423,7 @@ function endCommands(x: RemoteExecutorWork): void {
       h => h.outcomes.items.some(o => o.status === statusPending && isWithdrawable(o.task))
     ).map(h => instanceOf(h)),
   )
-  if (x.asked(0, size(instances) === 0)) {
-    sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
-  } else {
+  if (x.asked(0, size(instances) !== 0)) {
     x.emit(WithdrawActivations$({ kind: 'WithdrawActivations', instances }))
   }
 }
@@ -462,43 +471,43 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 113, column: 8, text: 'instances == {}' },
-  /* 1 */ { kind: 'when', file, line: 122, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 2 */ { kind: 'when', file, line: 122, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 3 */ { kind: 'assign', file, line: 195, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 4 */ { kind: 'assign', file, line: 196, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 5 */ { kind: 'assign', file, line: 74, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 6 */ { kind: 'assign', file, line: 80, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
-  /* 7 */ { kind: 'assign', file, line: 83, column: 5, text: 'session := None', field: 'tenure' },
-  /* 8 */ { kind: 'assign', file, line: 84, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 9 */ { kind: 'assign', file, line: 88, column: 5, text: 'currentParent := None', field: 'master' },
-  /* 10 */ { kind: 'assign', file, line: 89, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 11 */ { kind: 'when', file, line: 94, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 12 */ { kind: 'when', file, line: 95, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
-  /* 13 */ { kind: 'assign', file, line: 96, column: 5, text: 'session := Some(next)', field: 'tenure' },
-  /* 14 */ { kind: 'assign', file, line: 97, column: 5, text: 'sessionValid := true', field: 'holds' },
-  /* 15 */ { kind: 'assign', file, line: 99, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 16 */ { kind: 'assign', file, line: 100, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 17 */ { kind: 'if', file, line: 101, column: 8, text: 'promisedStops != {}' },
-  /* 18 */ { kind: 'assign', file, line: 116, column: 23, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
-  /* 19 */ { kind: 'when', file, line: 130, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
-  /* 20 */ { kind: 'assign', file, line: 133, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 21 */ { kind: 'assign', file, line: 134, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 22 */ { kind: 'assign', file, line: 143, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 146, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 147, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 25 */ { kind: 'assign', file, line: 148, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 26 */ { kind: 'assign', file, line: 149, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 27 */ { kind: 'if', file, line: 151, column: 12, text: 'not shuttingDown' },
-  /* 28 */ { kind: 'assign', file, line: 158, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
-  /* 29 */ { kind: 'when', file, line: 159, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 30 */ { kind: 'when', file, line: 159, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 31 */ { kind: 'when', file, line: 163, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
-  /* 32 */ { kind: 'when', file, line: 169, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 33 */ { kind: 'assign', file, line: 170, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
-  /* 34 */ { kind: 'assign', file, line: 177, column: 5, text: 'shuttingDown := true', field: 'resigning' },
-  /* 35 */ { kind: 'assign', file, line: 178, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 36 */ { kind: 'if', file, line: 184, column: 8, text: 'sessionValid or activeIn(own) != []' },
+  /* 0 */ { kind: 'if', file, line: 117, column: 8, text: 'instances != {}' },
+  /* 1 */ { kind: 'when', file, line: 125, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 2 */ { kind: 'when', file, line: 125, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 3 */ { kind: 'assign', file, line: 198, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 4 */ { kind: 'assign', file, line: 199, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 5 */ { kind: 'assign', file, line: 77, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 6 */ { kind: 'assign', file, line: 83, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
+  /* 7 */ { kind: 'assign', file, line: 86, column: 5, text: 'session := None', field: 'tenure' },
+  /* 8 */ { kind: 'assign', file, line: 87, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 9 */ { kind: 'assign', file, line: 91, column: 5, text: 'currentParent := None', field: 'master' },
+  /* 10 */ { kind: 'assign', file, line: 92, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 11 */ { kind: 'when', file, line: 97, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 12 */ { kind: 'when', file, line: 98, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
+  /* 13 */ { kind: 'assign', file, line: 99, column: 5, text: 'session := Some(next)', field: 'tenure' },
+  /* 14 */ { kind: 'assign', file, line: 100, column: 5, text: 'sessionValid := true', field: 'holds' },
+  /* 15 */ { kind: 'assign', file, line: 102, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 16 */ { kind: 'assign', file, line: 103, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 17 */ { kind: 'if', file, line: 104, column: 8, text: 'promisedStops != {}' },
+  /* 18 */ { kind: 'assign', file, line: 120, column: 23, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
+  /* 19 */ { kind: 'when', file, line: 133, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
+  /* 20 */ { kind: 'assign', file, line: 136, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 21 */ { kind: 'assign', file, line: 137, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 22 */ { kind: 'assign', file, line: 146, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 149, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 150, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 25 */ { kind: 'assign', file, line: 151, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 26 */ { kind: 'assign', file, line: 152, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 27 */ { kind: 'if', file, line: 154, column: 12, text: 'not shuttingDown' },
+  /* 28 */ { kind: 'assign', file, line: 161, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
+  /* 29 */ { kind: 'when', file, line: 162, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 30 */ { kind: 'when', file, line: 162, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 31 */ { kind: 'when', file, line: 166, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
+  /* 32 */ { kind: 'when', file, line: 172, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 33 */ { kind: 'assign', file, line: 173, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
+  /* 34 */ { kind: 'assign', file, line: 180, column: 5, text: 'shuttingDown := true', field: 'resigning' },
+  /* 35 */ { kind: 'assign', file, line: 181, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 36 */ { kind: 'if', file, line: 187, column: 8, text: 'sessionValid or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -518,12 +527,20 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
 }
 
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
-  hears: Inherited | Attached | Detached | ActivationsWithdrawn | PromisesChanged | Finished | ShutDownSatellite,
+  hears: Inherited
+    | Attached
+    | Detached
+    | StateDue
+    | ActivationsWithdrawn
+    | PromisesChanged
+    | Finished
+    | ShutDownSatellite,
   emits: WithdrawActivations
     | ShutdownEscalated
     | Drain
     | RemoteStarted
     | Execute
+    | StateDue
     | ParametersSupplied
     | HintSupplied
     | CancelRecurring
@@ -547,6 +564,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     InheritedShape,
     AttachedShape,
     DetachedShape,
+    StateDueShape,
     ActivationsWithdrawnShape,
     PromisesChangedShape,
     FinishedShape,
@@ -559,6 +577,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     DrainShape,
     RemoteStartedShape,
     ExecuteShape,
+    StateDueShape,
     ParametersSuppliedShape,
     HintSuppliedShape,
     CancelRecurringShape,

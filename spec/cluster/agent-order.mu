@@ -1,7 +1,8 @@
 /// When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
 /// earlier incarnation has left running. These functions decide the exceptions, and how many actions of different resources begin at once.
 
-use policy/ocf: taskDemote, taskMonitor, taskNotify, taskPromote, taskStart, taskStop
+use policy/ocf: exitError, exitFailedPromoted, exitOk, taskMigrateFrom, taskMigrateTo, taskDemote, taskMonitor,
+  taskNotify, taskPromote, taskStart, taskStop
 
 /// Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
 /// the stop that recovers from it.
@@ -39,3 +40,14 @@ type OrphanTreatment = Ended | Await | Kill
 /// An orphan may run until its timeout, since an interrupted start can still bring up a daemon. `timeLeft` is in milliseconds.
 fn orphanTreatment(isRunning: bool, timeLeft: int): OrphanTreatment =
   if not isRunning then Ended else if timeLeft > 0 then Await else Kill
+
+/// Whether a call leaves its exit status for the next incarnation.
+fn changesRole(task: text): bool =
+  task in { taskStart, taskStop, taskPromote, taskDemote, taskMigrateTo, taskMigrateFrom }
+
+/// The service may complete such an action after its agent has died, so a probe proves nothing unless the agent has succeeded.
+fn hasOrphanFailed(task: text, exitCode: int?): bool = changesRole(task) and exitCode != Some(exitOk)
+
+/// The result of the probe that follows a failed orphan. The scheduler then stops the instance, and adds nothing to its fail count.
+fn codeAfterFailedOrphan(task: text, promoted: bool): int =
+  if promoted or task in { taskPromote, taskDemote } then exitFailedPromoted else exitError

@@ -4,18 +4,20 @@
 /// The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
 /// agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.
 ///
-/// The runtime may delay a call. A start or promotion therefore asks again (`CallDue`), and can be withdrawn until then.
+/// The runtime may delay a call. A start or promotion therefore asks again (`CallDue`), and can be withdrawn until then. A stop or
+/// demotion of its instance withdraws it too.
 ///
 /// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
 /// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
 
-use policy/ocf: statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop
+use policy/ocf: roleShownBy, statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop
 use cluster/controller: ReadyToExit
 use cluster/messages: FallbackBegun, Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited,
   SettlingRequested, CompareParameters, ParametersCompared, ActivationsWithdrawn, BeginCall, CallDue, DropCall,
-  WithdrawActivations
-use cluster/agent-order: isWithdrawable
-use cluster/outcomes: Job, AgentResult, Instance, cancelsMonitors, comparisons, failed, sameResource
+  ForgetOrphan, OrphanEnded, WithdrawActivations
+use policy/state: promoted, unknown
+use cluster/agent-order: codeAfterFailedOrphan, hasOrphanFailed, interruptsMonitors, isWithdrawable
+use cluster/outcomes: Job, AgentResult, Instance, cancelsMonitors, comparisons, failed, isProbe, sameResource
 use cluster/recovery: RecoveryHint, settlingStopsDue, recoveryHintsOn
 
 /// Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
@@ -53,6 +55,8 @@ machine Executor {
     notices: map<Job, RecoveryHint> = {}
     /// Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned.
     promised: set<Job> = {}
+    /// The instances whose last action failed under an earlier daemon, with its task until a probe has reported that.
+    failedOrphans: map<Instance, text?> = {}
     /// The daemon exits once its non-recurring operations have ended.
     draining: bool = false
   }
@@ -79,6 +83,7 @@ machine Executor {
       recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))
     } else if cancelsMonitors(job) {
       cancelRecurring(jobsOfInstance(recurring, job))
+      if interruptsMonitors(job.task) { withdraw({ instanceOfJob(job) }) }
     }
     run(job)
   }
@@ -114,8 +119,35 @@ machine Executor {
   on AgentExited(job, ending) {
     when has(running, job) else "the operation is not running"
     updateAnnouncedRestarts(job, ending)
-    report(job, ending)
+    let result = afterOrphan(job, ending)
+    report(job, result)
     endCall(job)
+  }
+
+  on OrphanEnded(instance, task, exitCode) {
+    if hasOrphanFailed(task, exitCode) {
+      failedOrphans[instance] := Some(task)
+    } else if instance not in failedOrphans {
+      emit ForgetOrphan(instance)
+    }
+  }
+
+  /// Lets the first probe after a failed orphan fail. The record stays until the next action, or until the probe of a cleanup.
+  routine afterOrphan(job: Job, ending: AgentResult): AgentResult {
+    let instance = instanceOfJob(job)
+    if instance not in failedOrphans or not cancelsMonitors(job) { return ending }
+    if failedOrphans[instance] is Some(task) and isProbe(job) and job.class != "stonith" {
+      failedOrphans[instance] := None
+      let role = roleShownBy(ending.code)
+      if ending.status != statusDone or role == unknown { return ending }
+      return ending with {
+        code: codeAfterFailedOrphan(task, role == promoted),
+        reason: "an action from before the restart of the daemon has not succeeded"
+      }
+    }
+    failedOrphans := failedOrphans - { instance }
+    emit ForgetOrphan(instance)
+    return ending
   }
 
   on CallDue(job) {
@@ -124,14 +156,15 @@ machine Executor {
     emit BeginCall(job)
   }
 
-  on WithdrawActivations(instances) {
+  on WithdrawActivations(instances) { withdraw(instances) }
+  routine withdraw(instances: set<Instance>) {
     let dropped = { job for job in unbegun where instanceOfJob(job) in instances }
     var queued: set<Job> = {}
     for _, jobs in queue & instances {
       queued := queued + { job for job in jobs where isWithdrawable(job.task) }
     }
     for job in queued { queue := minus(queue, job) }
-    emit ActivationsWithdrawn(jobs: queued + dropped)
+    if queued + dropped != {} { emit ActivationsWithdrawn(jobs: queued + dropped) }
     for job in dropped {
       emit DropCall(job)
       endCall(job)

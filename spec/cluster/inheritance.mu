@@ -8,7 +8,6 @@
 /// cluster/models/inheritance loses and ages each file. It checks that a successor looks for every active resource (`findsActive`), that
 /// it believes only in real resets (`resetIsReal`), and that it trusts only a complete state (`stateIsComplete`).
 
-use policy/cib: Cib
 use policy/ocf: taskMigrateFrom, taskMigrateTo, taskPromote, taskStart
 use cluster/gate/roles: ActiveSinceBoot
 use cluster/messages: Inherited
@@ -56,6 +55,8 @@ machine Inheritance {
         + (if mayBeThisBoot(rememberedIn) then remembered else {})
     if instances != {} { emit ActiveSinceBoot(instances) }
   }
+
+  include cluster/inheritance/without-cib
 }
 
 // ---------------------------------------------------------------- agents in flight
@@ -79,10 +80,6 @@ fn verdictOnFolder(node: Node, hasState: bool, wasUsed: bool, takenOverBy: Node?
   if not hasState then if wasUsed then StateMissing else FolderUsable
   else if takenOverBy ?? node != node then StateOfOtherUser
   else FolderUsable
-
-/// Whether a successor supplies this CIB if its ring has none. Otherwise that is left to the operator. But resources outlive a damaged
-/// folder, and a site that waited could not stop them before another site takes over their ticket.
-fn keepsCibInMemory(cib: Cib): bool = exists c in cib.constraints: c is RscTicket(_) or c is Unowned(_)
 
 // ---------------------------------------------------------------- after a halt
 

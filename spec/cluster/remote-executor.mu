@@ -29,6 +29,9 @@ signal RemoteStarted
 /// To the runtime, before `Execute`: the agent's parameters for an operation.
 signal ParametersSupplied as "Supplied"(job: Job, call: text)
 
+/// To itself, so that the report follows the withdrawals.
+signal StateDue
+
 fn isLater(one: RemoteSession, other: RemoteSession?): bool = match other {
   Some(o) => if one.ring == o.ring then one.serial > o.serial else one.ring.seq > o.ring.seq
   None => true
@@ -100,21 +103,21 @@ machine RemoteExecutor {
     definitions := defined
     if promisedStops != {} { send RestartsPromised(session: next, stops: promisedStops) to peer }
     endCommands()
+    emit StateDue
   }
+  on StateDue { sendReport(WholeState(own)) }
 
   /// A start or promotion may begin only in the session that has ordered it, since the satellite knows of neither quorum nor tickets.
-  /// The next session begins with the report of what remains.
   routine endCommands() {
     let instances = {
       instanceOf(h)
       for h in own.histories
       where exists o in h.entries: o.status == statusPending and isWithdrawable(o.task)
     }
-    if instances == {} { sendReport(WholeState(own)) } else { emit WithdrawActivations(instances) }
+    if instances != {} { emit WithdrawActivations(instances) }
   }
   on ActivationsWithdrawn(jobs) {
     for job in jobs { own := withoutPendingOperation(own, job) }
-    sendReport(WholeState(own))
   }
 
   /// Sends a report to the parent, if there is a valid session.

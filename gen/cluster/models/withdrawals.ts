@@ -165,14 +165,14 @@ const settingsOfDelayedAgent: Settings<DelayedAgentConfig> = {
 }
 
 const sitesOfDelayedAgent: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task != taskMonitor' },
-  /* 1 */ { kind: 'assign', file, line: 55, column: 7, text: 'found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk', field: 'found' },
-  /* 2 */ { kind: 'if', file, line: 34, column: 8, text: 'isWithdrawable(job.task)' },
-  /* 3 */ { kind: 'assign', file, line: 35, column: 7, text: 'delayed := Some(job)', field: 'delayed' },
-  /* 4 */ { kind: 'when', file, line: 42, column: 10, text: 'delayed is Some(job)', reason: 'no call waits' },
-  /* 5 */ { kind: 'assign', file, line: 43, column: 5, text: 'delayed := None', field: 'delayed' },
-  /* 6 */ { kind: 'assign', file, line: 49, column: 5, text: 'delayed := None', field: 'delayed' },
-  /* 7 */ { kind: 'assign', file, line: 50, column: 5, text: 'wasDropped := true', field: 'wasDropped' },
+  /* 0 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task != taskMonitor' },
+  /* 1 */ { kind: 'assign', file, line: 58, column: 7, text: 'found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk', field: 'found' },
+  /* 2 */ { kind: 'if', file, line: 37, column: 8, text: 'isWithdrawable(job.task)' },
+  /* 3 */ { kind: 'assign', file, line: 38, column: 7, text: 'delayed := Some(job)', field: 'delayed' },
+  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'delayed is Some(job)', reason: 'no call waits' },
+  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'delayed := None', field: 'delayed' },
+  /* 6 */ { kind: 'assign', file, line: 52, column: 5, text: 'delayed := None', field: 'delayed' },
+  /* 7 */ { kind: 'assign', file, line: 53, column: 5, text: 'wasDropped := true', field: 'wasDropped' },
 ]
 
 const rulesOfDelayedAgent: Rules<DelayedAgentConfig, DelayedAgentState> = {
@@ -270,8 +270,8 @@ const settingsOfBeginsWithQuorum: Settings<BeginsWithQuorumConfig> = {
 }
 
 const sitesOfBeginsWithQuorum: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 67, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 69, column: 51, text: 'node in quorate' },
+  /* 0 */ { kind: 'assign', file, line: 70, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 72, column: 51, text: 'node in quorate' },
 ]
 
 const rulesOfBeginsWithQuorum: Rules<BeginsWithQuorumConfig, BeginsWithQuorumState> = {
@@ -374,13 +374,13 @@ const settingsOfBeginsWithLease: Settings<BeginsWithLeaseConfig> = {
 }
 
 const sitesOfBeginsWithLease: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 78, column: 8, text: 'order is LeaseTicket(_, _, _)' },
-  /* 1 */ { kind: 'assign', file, line: 78, column: 40, text: 'entitled := entitled + { node }', field: 'entitled' },
-  /* 2 */ { kind: 'if', file, line: 79, column: 8, text: 'order is SetTicket(_, false, _)' },
-  /* 3 */ { kind: 'assign', file, line: 79, column: 42, text: 'entitled := entitled - { node }', field: 'entitled' },
-  /* 4 */ { kind: 'assign', file, line: 81, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
-  /* 5 */ { kind: 'assign', file, line: 82, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
-  /* 6 */ { kind: 'assert', file, line: 83, column: 50, text: 'node in entitled' },
+  /* 0 */ { kind: 'if', file, line: 81, column: 8, text: 'order is LeaseTicket(_, _, _)' },
+  /* 1 */ { kind: 'assign', file, line: 81, column: 40, text: 'entitled := entitled + { node }', field: 'entitled' },
+  /* 2 */ { kind: 'if', file, line: 82, column: 8, text: 'order is SetTicket(_, false, _)' },
+  /* 3 */ { kind: 'assign', file, line: 82, column: 42, text: 'entitled := entitled - { node }', field: 'entitled' },
+  /* 4 */ { kind: 'assign', file, line: 84, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
+  /* 5 */ { kind: 'assign', file, line: 85, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
+  /* 6 */ { kind: 'assert', file, line: 86, column: 50, text: 'node in entitled' },
 ]
 
 const rulesOfBeginsWithLease: Rules<BeginsWithLeaseConfig, BeginsWithLeaseState> = {
@@ -412,4 +412,112 @@ export const BeginsWithLease: Machine<BeginsWithLeaseConfig, BeginsWithLeaseStat
   initial: (context, kept) => firstState(rulesOfBeginsWithLease, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfBeginsWithLease, context, state, input, watch),
   quick: quickStep(rulesOfBeginsWithLease, copyOfBeginsWithLease),
+}
+
+export interface BeginsWithParentsLeaseConfig {}
+
+export interface BeginsWithParentsLeaseState {
+  readonly isEntitled: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type BeginsWithParentsLeaseGiven = Given<BeginsWithParentsLeaseConfig>
+type BeginsWithParentsLeaseReading = Reading<BeginsWithParentsLeaseConfig, BeginsWithParentsLeaseState>
+type BeginsWithParentsLeaseWork = Work<BeginsWithParentsLeaseConfig, BeginsWithParentsLeaseState>
+
+/** The state before `start`. */
+function freshOfBeginsWithParentsLease(): BeginsWithParentsLeaseState {
+  return {
+    isEntitled: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfBeginsWithParentsLease(state: BeginsWithParentsLeaseState): Open<BeginsWithParentsLeaseState> {
+  return {
+    isEntitled: state.isEntitled,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfBeginsWithParentsLease(name: string): Reaction<BeginsWithParentsLeaseWork> {
+  return match<string, Reaction<BeginsWithParentsLeaseWork>>(name)
+    .with('start', () => () => {})
+    .with('Obey', () => (x, { body, at }) => onApplyRequestOfBeginsWithParentsLease(x, body as ApplyRequest, at))
+    .with('LeaseExpired', () => (x, { at }) => onLeaseExpiredOfBeginsWithParentsLease(x, at))
+    .with('ClockStepped', () => (x, { at }) => onClockSteppedOfBeginsWithParentsLease(x, at))
+    .with('BeginCall', () => (x, { at }) => onBeginCallOfBeginsWithParentsLease(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+function onApplyRequestOfBeginsWithParentsLease(
+  x: BeginsWithParentsLeaseWork,
+  { order }: ApplyRequest,
+  node: NodeId,
+): void {
+  const { state } = x
+  state.isEntitled = x.wrote(0, order.kind === 'LeaseTicket')
+}
+
+function onLeaseExpiredOfBeginsWithParentsLease(x: BeginsWithParentsLeaseWork, node: NodeId): void {
+  const { state } = x
+  state.isEntitled = x.wrote(1, false)
+}
+
+function onClockSteppedOfBeginsWithParentsLease(x: BeginsWithParentsLeaseWork, node: NodeId): void {
+  const { state } = x
+  state.isEntitled = x.wrote(2, false)
+}
+
+function onBeginCallOfBeginsWithParentsLease(x: BeginsWithParentsLeaseWork, node: NodeId): void {
+  const { state } = x
+  x.assert(3, 'beginsWithLease', state.isEntitled)
+}
+
+const settingsOfBeginsWithParentsLease: Settings<BeginsWithParentsLeaseConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfBeginsWithParentsLease: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 160, column: 36, text: 'isEntitled := order is LeaseTicket(_, _, _)', field: 'isEntitled' },
+  /* 1 */ { kind: 'assign', file, line: 161, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
+  /* 2 */ { kind: 'assign', file, line: 162, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
+  /* 3 */ { kind: 'assert', file, line: 163, column: 50, text: 'isEntitled' },
+]
+
+const rulesOfBeginsWithParentsLease: Rules<BeginsWithParentsLeaseConfig, BeginsWithParentsLeaseState> = {
+  state: [
+    { name: 'isEntitled', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfBeginsWithParentsLease,
+  react: reactOfBeginsWithParentsLease,
+  draft: (before, write) => produce<BeginsWithParentsLeaseState, Open<BeginsWithParentsLeaseState>>(before, write),
+}
+
+/**
+ * The same as `BeginsWithLease` for a satellite, which learns of the end from its parent. Its models therefore fire no timer early.
+ */
+export const BeginsWithParentsLease: Machine<BeginsWithParentsLeaseConfig, BeginsWithParentsLeaseState> = {
+  kind: 'monitor',
+  name: 'BeginsWithParentsLease',
+  module: 'cluster/models/withdrawals',
+  hash: $hashes['cluster/models/withdrawals.BeginsWithParentsLease'],
+  config: settingsOfBeginsWithParentsLease.fields,
+  phases: [],
+  state: rulesOfBeginsWithParentsLease.state,
+  timers: [],
+  receives: [],
+  hears: [ApplyRequestShape, LeaseExpiredShape, ClockSteppedShape, BeginCallShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfBeginsWithParentsLease,
+  rules: rulesOfBeginsWithParentsLease,
+  configure: (self, given) => configure(settingsOfBeginsWithParentsLease, self, given),
+  initial: (context, kept) => firstState(rulesOfBeginsWithParentsLease, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfBeginsWithParentsLease, context, state, input, watch),
+  quick: quickStep(rulesOfBeginsWithParentsLease, copyOfBeginsWithParentsLease),
 }

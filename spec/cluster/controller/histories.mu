@@ -85,7 +85,6 @@ part of Controller {
 
   /// Runs an operation on this node. Action -1 marks one that belongs to no transition.
   routine execute(job: Job, route: Route?, action: int) {
-    if interruptsMonitors(job.task) { overtakeActivation(job) }
     own := withPending(own, job, route)
     forgetInherited(job)
     emit Execute(job, action: action)

@@ -1,6 +1,6 @@
 /// Looks for the resources that the previous daemon may have left active, as `cluster/inheritance` has reported them.
 
-use cluster/messages: Inherited
+use cluster/messages: Inherited, RunInherited
 use cluster/outcomes: Job, isConfigured, sameResource
 use cluster/rejoining: ResetUnproven
 
@@ -21,6 +21,12 @@ part of Controller {
   on ResetUnproven {
     resetUnproven := true
     doubtOwnRoles()
+  }
+
+  /// The CIB that comes later may have other parameters.
+  on RunInherited(job) {
+    execute(job, None, -1)
+    outdateOwn({ job.name })
   }
 
   routine outdateInherited(changed: set<text>) {

@@ -74,12 +74,6 @@ part of Controller {
     }
   }
 
-  /// A stop or demotion that is about to run does not wait for a call that has not begun.
-  routine overtakeActivation(job: Job) {
-    when exists o in outcomesOf(own, job): o.status == statusPending and isWithdrawable(o.task) else "none is pending"
-    emit WithdrawActivations(instances: { Instance(name: job.name, number: job.number) })
-  }
-
   /// No member waits for an action that a later transition has overtaken.
   on ActivationsWithdrawn(jobs) {
     for job in jobs {

@@ -15,6 +15,9 @@ use cluster/stacks: ControllerWords
 use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskMonitor, taskPromote, taskStop
 use cluster/models/abstract-ring: Gone, Revote, RoomPort, Rooms
 use cluster/models/cibs: frozen, promotable, sized, ticketed
+use cluster/models/remote-world: Adopter, Outpost, withSatellite
+use cluster/remote-executor: RemoteExecutor
+use cluster/remote-nodes: RemoteNodes
 use cluster/models/editor: Editor, PromptDisk
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 
@@ -112,7 +115,7 @@ model WaitingStartLosesQuorum of WithdrawalRules {
   monitors BeginsWithQuorum
   always eventually resumes: 1.Controller.quorate implies 1.found == exitPromoted
   sometimes withdrawn: 1.wasDropped
-  expect holds
+  expect holds, distinct 451
 }
 
 /// `no-quorum-policy=freeze` lets a partition go on with the resources that it has.
@@ -122,7 +125,7 @@ model WaitingStartIsFrozen of WithdrawalRules {
     operator Revote at members <= 1
   }
   always notWithdrawn: not 1.wasDropped
-  expect holds
+  expect holds, distinct 61
 }
 
 model WaitingStartLosesLease of WithdrawalRules {
@@ -134,5 +137,54 @@ model WaitingStartLosesLease of WithdrawalRules {
   monitors BeginsWithLease
   sometimes withdrawn: 1.wasDropped
   sometimes startsLater: 1.wasDropped and 1.found == exitOk
+  expect holds, distinct 6_136
+}
+
+/// One member of a pair learns of the loss before the other, and both still agree on what is in flight.
+model WaitingStartInPair of WithdrawalRules {
+  nodes members: 2 { RoomPort { room: 3, all: 2 }, Controller { initial: ticketed(sized(2), "stop") } }
+  world {
+    operator Command(wish in { Lease }) at { 2 } <= 1
+    operator Revote at { 1 } <= 1
+  }
+  monitors BeginsWithQuorum, BeginsWithLease
+  sometimes withdrawn: 1.wasDropped
+  expect holds, distinct 51_280
+}
+
+/// The same as `BeginsWithLease` for a satellite, which learns of the end from its parent. Its models therefore fire no timer early.
+monitor BeginsWithParentsLease {
+  state {
+    isEntitled: bool = false
+  }
+  on ApplyRequest(order) at node { isEntitled := order is LeaseTicket(_, _, _) }
+  on LeaseExpired at node { isEntitled := false }
+  on ClockStepped at node { isEntitled := false }
+  on BeginCall at node { assert beginsWithLease: isEntitled }
+}
+
+stack SteppingParent = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
+  RemoteNodes, Controller, Executor, DelayedAgent, Console
+stack DelayingOutpost = Outpost, RemoteExecutor, Executor, DelayedAgent
+
+model WaitingStartOnSatellite {
+  nodes satellite: 1 of DelayingOutpost { Outpost { room: 2, members: members }, Executor { callsWait: true } }
+  nodes room: 1 of Rooms { outside: satellite }
+  nodes members: 1 of SteppingParent {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(withSatellite(1), "stop"), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Command(wish in { Lease, Revoke }) at members <= 2
+    operator StepClock at members <= 1
+  }
+  monitors BeginsWithParentsLease
+  fair weak deliver, timers
+  always nothingFails: 1.RemoteExecutor.own.failures == []
+  always eventually settles: forall m in members: m.Controller.idle
+  sometimes withdrawn: 1.wasDropped
   expect holds
 }

@@ -1,9 +1,12 @@
 /// Faults in the withdrawal of starts and promotions.
 
 use cluster/controller: Controller
+use cluster/executor: Executor
 use cluster/leases: Leases
 use cluster/models/contracts/controller: StartsAtQuorumLoss
-use cluster/models/withdrawals: WaitingStartIsFrozen, WaitingStartLosesLease, WaitingStartLosesQuorum
+use cluster/models/withdrawals: WaitingStartInPair, WaitingStartIsFrozen, WaitingStartLosesLease,
+  WaitingStartLosesQuorum, WaitingStartOnSatellite
+use cluster/remote-executor: RemoteExecutor
 
 /// A node begins a start that the gate admits before the loss of quorum is delivered, as in 0.7.0.
 mutant StartsUntilLossIsDelivered of Controller on StartsAtQuorumLoss {
@@ -39,4 +42,22 @@ mutant WithdrawsSilently of Controller on WaitingStartLosesQuorum {
 mutant WithdrawsFrozenStart of Controller on WaitingStartIsFrozen {
   change `limits.needsQuorum and role > limits.recoverable` to `limits.needsQuorum`
   caught by notWithdrawn
+}
+
+/// A satellite keeps the waiting calls of an earlier session, as in 0.7.0.
+mutant SatelliteKeepsWaitingStarts of RemoteExecutor on WaitingStartOnSatellite {
+  change `if instances != {}` to `if false`
+  caught by beginsWithLease
+}
+
+/// The stop for a lost ticket waits for a start that has not begun, as in 0.7.0.
+mutant StopAwaitsWaitingStart of Executor on WaitingStartOnSatellite {
+  change `if interruptsMonitors(job.task)` to `if false`
+  caught by beginsWithLease
+}
+
+/// An expiry is lost with its ring, and a member whose timer is later brings the grant back.
+mutant ForgetsUndeliveredExpiry of Leases on WaitingStartInPair {
+  change `expiries[ticket] := held[ticket].place` to ``
+  caught by beginsWithLease
 }

@@ -91,6 +91,8 @@ export function createEventLogger(
       tags.RunAgent,
       'BeginCall',
       'DropCall',
+      'StoppingWithoutCib',
+      'ForgetOrphan',
       tags.CallFenceAgent,
       tags.QueryTopology,
       'Deferred',

@@ -13,6 +13,8 @@ export interface RecordFolder {
   /** Replaces a record atomically, or throws. */
   readonly write: (name: string, text: string) => void
   readonly remove: (name: string) => void
+  /** The file of a record, for another process to write. A simulated folder has none. */
+  readonly fileOf?: (name: string) => string
   /** Removes the folder if it is empty. The next write makes it again. */
   readonly tidy: () => void
 }
@@ -40,6 +42,7 @@ export function recordFolder(folder: string): RecordFolder {
     names: () => attempt(names) ?? [],
     read: name => attempt(() => readTrustedFile(path.join(folder, name))),
     write,
+    fileOf: name => path.join(folder, name),
     remove: name => attempt(() => rmSync(path.join(folder, name), { force: true })),
     tidy: () => attempt(() => rmdirSync(folder)),
   }

@@ -29,6 +29,8 @@ import type { Records } from './records.ts'
 export interface Inheritance {
   /** Reports the records of the previous daemon. */
   readonly announce: () => void
+  /** The probes of the resources that may be active. */
+  readonly probes: () => readonly Job[]
   readonly probeOf: (job: Job) => Operation | undefined
   /** Called before each agent call, and again with its result. */
   readonly note: (job: Job, operation: Operation, result?: ActionResult) => void
@@ -208,6 +210,7 @@ export function inheritanceOf(
   return {
     note,
     announce,
+    probes: () => [...entries.values()].map(one => one.probe),
     remember: now => {
       if (now === roles) return
       roles = now

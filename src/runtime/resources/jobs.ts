@@ -5,10 +5,11 @@ import type {
   CompareParameters,
   DropCall,
   Execute,
+  ForgetOrphan,
   Planned,
   RunAgent,
 } from '../../../gen/cluster/messages.ts'
-import { cancelsMonitors, failed, isAdoptingProbe, type Job } from '../../../gen/cluster/outcomes.ts'
+import { cancelsMonitors, failed, isAdoptingProbe, isProbe, type Job } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
@@ -23,6 +24,7 @@ import type { Inheritance } from './inherited.ts'
 import { degradedText, resultText, severityOfResult } from './log-texts.ts'
 import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
+import { orphanReports } from './orphans.ts'
 import { createThrottle } from './throttle.ts'
 
 interface Jobs extends Listener {
@@ -60,6 +62,7 @@ export function jobRunner(
   inherited: Inheritance | undefined,
 ): Jobs {
   const throttle = createThrottle(executor.run, system.clock, system.cores)
+  const orphans = orphanReports({ executor, sendSignal, log })
   const metadataOf = agentMetadata(executor)
   /** Recurring monitors whose last result was degraded. Only changes of that state are logged. */
   const degraded = new Set<string>()
@@ -160,8 +163,11 @@ export function jobRunner(
   function report(job: Job, operation: Operation, ended: ActionResult): void {
     const { resource, interval } = operation
     const { status, code } = ended
-    calls.ended(operation, ended)
-    inherited?.note(job, operation, ended)
+    // The stop that follows a failed orphan needs the recorded parameters, even if the probe has found nothing.
+    const isInDoubt = isProbe(job) && code === codes.notRunning && orphans.hasFailed(resource)
+    const recorded = isInDoubt ? { ...ended, code: codes.generic } : ended
+    calls.ended(operation, recorded)
+    inherited?.note(job, operation, recorded)
     const monitor = `${resource} ${interval}`
     tryToReport(log, () => logResult(job, ended))
     if (interval > 0 && foundActive(status, code) && degraded.has(monitor) !== (undegraded(code) !== code)) {
@@ -184,9 +190,11 @@ export function jobRunner(
     },
     [tags.RunAgent]: signal => {
       const { task } = (signal as RunAgent).job
+      orphans.begin()
       void (task === 'asyncmon' ? reportFailure : isWithdrawable(task) ? runWithdrawable : run)(signal as RunAgent)
     },
     BeginCall: signal => undecided.get(key((signal as BeginCall).job))?.(true),
+    ForgetOrphan: signal => orphans.forget((signal as ForgetOrphan).instance),
     DropCall: signal => drop(signal as DropCall),
     CompareParameters: signal => void compare(signal as CompareParameters),
   }

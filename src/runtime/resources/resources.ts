@@ -45,9 +45,9 @@ import { revisionLog } from './revisions.ts'
 import { roleConfirmations } from './role-confirmations.ts'
 import { safeguards } from './safeguards.ts'
 import { sbdNodes } from './sbd-nodes.ts'
-import { siteCib } from './site-cib.ts'
 import { siteRequests } from './site-requests.ts'
 import { storageChecks } from './storage.ts'
+import { ticketStops } from './ticket-stops.ts'
 import { ticketRequests } from './tickets/requests.ts'
 import { timeZoneLog } from './time-zone.ts'
 import { guarded } from './unsupported.ts'
@@ -165,7 +165,7 @@ export function createResources(options: ResourcesOptions): Resources {
 
   const reports: readonly Listener[] = [
     currentCib(options.folder, context, requests.editor.current),
-    siteCib(records, context, requests.ask),
+    ticketStops(records, context, inherited.probes),
     departureRecorder(options.folder, controller, context),
     revisionLog(options.folder, context),
     actions,

@@ -28,13 +28,21 @@ export interface ResourceServiceOptions {
   readonly agents?: AgentSystem
   /** Without it, plans are computed on this machine's processors. */
   readonly planner?: Planner
+  /** The costly part of preparing a change of the CIB. */
+  readonly checkCost?: typeof checkPlanCost
 }
 
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
   { node, configured, state, sendSignal, disk, witness, incarnation }: ServedHost,
-  { folder, control = controlPath(folder), agents = realAgents, planner }: ResourceServiceOptions,
+  {
+    folder,
+    control = controlPath(folder),
+    agents = realAgents,
+    planner,
+    checkCost = checkPlanCost,
+  }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
   notes: () => readonly string[],
@@ -71,7 +79,7 @@ export function resourceService(
   const resources = createResources({
     node,
     patience: () => patienceOf(configured()),
-    checkCost: (cib, current) => checkPlanCost(cib, planLimitsOf(configured()), current, planner),
+    checkCost: (cib, current) => checkCost(cib, planLimitsOf(configured()), current, planner),
     storedCost: cib => storedCostWarnings(cib, planLimitsOf(configured())),
     notes,
     state,

@@ -8,7 +8,7 @@ import { memoryOf } from './memory.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { showsSbd } from './sbd.ts'
 import { whenRunning } from './system.ts'
-import { type Process, type RunningAgent, violate, type World } from './world.ts'
+import { type Machine, type Process, type RunningAgent, violate, type World } from './world.ts'
 
 /** Simulates the agents of one daemon. Every agent is installed, and receives only its arguments, environment and input. */
 export function agentsOf(world: World, process: Process, clock: Clock): AgentSystem {
@@ -35,23 +35,28 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
   }
 }
 
+/** The exit codes of the agents that no daemon has seen end, by pid. */
+const exitCodes = new WeakMap<Machine, Map<number, number>>()
+
 function inFlightSystem({ machine }: Process, clock: Clock): InFlightSystem {
   const agentWith = (pid: number): RunningAgent | undefined => [...machine.agents].find(one => one.pid === pid)
   return {
     hasLeaderSince: () => [...machine.agents].some(one => !one.parent.alive),
     processState: pid => (agentWith(pid) ? { kind: 'running', since: String(machine.bootedAt) } : { kind: 'gone' }),
     killGroup: pid => agentWith(pid)?.kill(),
+    statusOf: (_, __, pid) => (exitCodes.get(machine)?.has(pid) ? `${exitCodes.get(machine)?.get(pid)}\n` : undefined),
+    drainOutput: () => () => undefined,
     sinceBoot: clock.now,
     sleep: ms => new Promise(resolve => clock.after(ms, resolve)),
   }
 }
 
-/** An agent continues while its daemon is stopped or dead; only the daemon enforces the timeout. */
+/** An agent continues while its daemon is stopped. It may die with its daemon, or continue too. Only a daemon enforces the timeout. */
 function run(
   world: World,
   process: Process,
   control: RunControl,
-  { recurring, onlyReads, faultyResource, instance, isStop, isProbe = false, steps, interrupted }: Behaviour,
+  { recurring, onlyReads, faultyResource, instance, isStop, isProbe = false, steps, interrupted, abandoned }: Behaviour,
   witness: ProcessWitness | undefined,
 ): Promise<Outcome> {
   const { machine } = process
@@ -82,10 +87,13 @@ function run(
       if (!machine.agents.delete(agent)) return
       if (outcome.kind !== 'exited' && machine.on) interrupted?.(outcome.kind === 'timed out')
       if (!recurring) machine.busyAt = world.clock.now()
+      if (outcome.kind === 'exited' && !onlyReads)
+        exitCodes.set(machine, (exitCodes.get(machine) ?? new Map()).set(pid, outcome.code))
       cancelTimeout()
       control.signal.removeEventListener('abort', cancel)
       whenRunning(process, () => {
         forget?.()
+        exitCodes.get(machine)?.delete(pid)
         witness?.exited(outcome.kind === 'exited' ? outcome.code : null)
         resolve(outcome)
       })
@@ -93,6 +101,10 @@ function run(
     function proceed(): void {
       if (!machine.agents.has(agent)) return
       if (machine.paused) return void machine.paused.push(proceed)
+      if (!process.alive && abandoned && world.setup.agentsDie) {
+        kill()
+        return void abandoned()
+      }
       const { done, value } = steps.next()
       if (done) end({ kind: 'exited', output: '', errors: '', ...value })
       else if (typeof value === 'number') world.clock.at(world.clock.now() + value, proceed)

@@ -22,7 +22,7 @@ import { controllerMachines, controllerParentMachines } from '../../spec-loader/
 import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
-import { hasDelayedPlan, mustAbandonPlans, plannerOf } from './delays.ts'
+import { hasDelayedPlan, mustAbandonPlans, plannerOf, slowCostCheck } from './delays.ts'
 import { withSeededKey } from './foreign-state.ts'
 import { withPlanErrors } from './plan-errors.ts'
 import { fileAt, registryHosts, registryPeers } from './registry-files.ts'
@@ -222,7 +222,8 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const planner = plannerOf(world, process, system.clock)
     const [node, members] = [nodeFor(site.currentConf), membersIn(site.currentConf)]
-    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, planner, node, members })
+    const checkCost = slowCostCheck(world, process, system.clock)
+    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, planner, checkCost, node, members })
   }
 }
 

@@ -6,6 +6,7 @@ import { same } from '../../core/value.ts'
 import type { Clock } from '../../runtime/host/clock.ts'
 import { changeNow } from '../../runtime/host/file-work.ts'
 import type { FileChange, Files } from '../../runtime/host/files.ts'
+import { checkPlanCost } from '../../runtime/resources/planning/plan-cost.ts'
 import type { Planner } from '../../runtime/resources/planning/planner.ts'
 import { controllerAt } from './daemon-state.ts'
 import { failure } from './disk.ts'
@@ -110,6 +111,16 @@ export function plannerOf(world: World, process: Process, clock: Clock): Planner
       signal?.throwIfAborted()
       return compute()
     },
+  }
+}
+
+/** Preparing a change of the CIB takes time, in which the ring may change. */
+export function slowCostCheck({ setup }: World, { machine }: Process, clock: Clock): typeof checkPlanCost {
+  const { longestPreparation } = setup
+  if (longestPreparation === undefined) return checkPlanCost
+  return async (...given) => {
+    await new Promise<void>(resolve => clock.after(machine.r.between(1, longestPreparation), resolve))
+    return checkPlanCost(...given)
   }
 }
 

@@ -111,6 +111,8 @@ export function drawSetup(r: Random): Setup {
     sites,
     summary,
     ordinaryDay,
+    ...(r.fork(130).chance(0.3) && { agentsDie: true }),
+    longestPreparation: r.fork(131).pick([20, 100, 700]),
     ...(satellites && { satellites }),
     ...(changing && { spares }),
     ...(conf && {

@@ -1,24 +1,11 @@
 import { expect, test } from 'vitest'
-import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
-import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { shippedSpec } from './spec.ts'
 import { keptTrial } from './testing/kept-run.ts'
 import { pair } from './testing/pair.ts'
+import { mutant, play } from './testing/play.ts'
 
 const spec = await shippedSpec()
-const mutants = await simulatedMutants()
-
-/** These faults need clocks or a cluster, so the simulation catches their mutants, and no model does. */
-function mutant(machine, from, to) {
-  const like = mutants.find(one => one.machine.name === machine)
-  return mutatedSpec({ ...like, decl: { ...like.decl, changes: [{ from, to }] } })
-}
-
-async function play(trial, faults = trial.faults) {
-  const lines = []
-  const { violation } = await runSchedule(trial, faults, line => lines.push(line))
-  return { property: violation?.property, log: lines.join('\n') }
-}
 
 const withBooth = (trial, more) => ({ ...trial, setup: { ...trial.setup, booth: { ...trial.setup.booth, ...more } } })
 const grant = { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
@@ -154,10 +141,4 @@ test.each(['suspend', 'stall'])('a node that is paused during a plan does not ha
   const trial = keptTrial('paused-during-plan', spec)
   const faults = trial.faults.map(one => (one.kind === 'pause' ? { ...one, action } : one))
   expect((await play(trial, faults)).property).toBeUndefined()
-})
-
-test('a site whose folder is damaged while it is cut off still gives up its ticket', async () => {
-  const { property, log } = await play(keptTrial('site-without-cib', spec))
-  expect(property).toBeUndefined()
-  expect(log).toMatch(/the CIB from before the restart is loaded.*a1: \[is off.*b1: \[shop is active/s)
 })

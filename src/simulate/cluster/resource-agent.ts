@@ -23,6 +23,8 @@ export interface Behaviour {
   readonly steps: Steps
   /** Called if the agent is killed or cancelled, or times out. */
   readonly interrupted?: (timedOut: boolean) => void
+  /** Called if the agent has died with its daemon. */
+  readonly abandoned?: () => void
 }
 
 const runningPromoted = 8
@@ -35,6 +37,19 @@ const faultActions: Readonly<Record<string, string>> = {
   migrate_to: 'stop',
   migrate_from: 'start',
   'reload-agent': 'start',
+}
+
+/** The instances whose service goes on with the action of a dead agent, until a stop or a demotion begins. */
+const unattended = new WeakMap<Machine, Map<string, symbol>>()
+
+function completeLater(world: World, machine: Machine, resource: string, task: string): void {
+  const [all, token, { bootedAt }] = [unattended.get(machine) ?? new Map(), Symbol(), machine]
+  unattended.set(machine, all.set(resource, token))
+  world.clock.at(world.clock.now() + machine.r.between(200, 5000), () => {
+    if (all.get(resource) !== token || !machine.on || machine.paused || machine.bootedAt !== bootedAt) return
+    if (task === 'start' ? !machine.resources.has(resource) : machine.resources.has(resource))
+      setInstance(world, machine, resource, { promoted: task === 'promote', failed: false })
+  })
 }
 
 /** An OCF agent, an init script or systemctl. Any other program, such as an alert agent, just succeeds. */
@@ -58,7 +73,7 @@ export function resourceAgent(world: World, daemon: Process, { file, args, env }
   const target = machine.site?.machines.find(one => one.name === env.OCF_RESKEY_CRM_meta_migrate_target)
   const scoresAtStart = world.setup.agentsScore && machine.site?.primitives.get(primitive ?? '')?.promotable
   const setsScore = scoresAtStart || env.OCF_RESKEY_sets_score
-  let waitsForDaemon = false
+  let [waitsForDaemon, hasBegun] = [false, false]
 
   /** After `migrate_to`, neither node's history alone shows where the resource runs. */
   function doubtAll(name: string): void {
@@ -105,6 +120,8 @@ export function resourceAgent(world: World, daemon: Process, { file, args, env }
     if (addressed === undefined) return { code: codes.notConfigured }
     if (addressed !== resource) return { code: yield* perform(world, machine, addressed, task, timeout) }
     if (!recurring) machine.revivals.delete(resource)
+    if (task === 'stop' || task === 'demote') unattended.get(machine)?.delete(resource)
+    hasBegun = true
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
     if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
     const code = yield* perform(world, machine, resource, task, timeout, fault, hang())
@@ -127,6 +144,10 @@ export function resourceAgent(world: World, daemon: Process, { file, args, env }
     onlyReads: task === 'monitor' || task === 'meta-data',
     instance: task === 'meta-data' ? undefined : instance,
     interrupted,
+    abandoned: () => {
+      if (hasBegun && resource && (task === 'start' || task === 'promote'))
+        completeLater(world, machine, resource, task)
+    },
     isStop: task === 'stop',
     isProbe: task === 'monitor' && !recurring,
     faultyResource: fault && primitive,

@@ -27,6 +27,10 @@ export interface Setup {
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup
   /** The schedule is an ordinary day: many commands, and few faults or none. */
+  /** Resource agents die with their daemon, and their services may complete the action later. */
+  readonly agentsDie?: boolean
+  /** The milliseconds that a daemon may need to prepare a change of the CIB. */
+  readonly longestPreparation?: number
   readonly ordinaryDay?: boolean
   /** Machines that are not in the first nodelist. The schedule adds them, or puts them in the place of others. */
   readonly spares?: readonly Spare[]

@@ -1,28 +1,9 @@
 import { expect, test } from 'vitest'
-import { factsOf } from './cib.ts'
-import { runSchedule } from './run.ts'
-import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { shippedSpec } from './spec.ts'
 import { keptTrial } from './testing/kept-run.ts'
+import { mutant, play, withCibs } from './testing/play.ts'
 
 const spec = await shippedSpec()
-const mutants = await simulatedMutants()
-
-function mutant(machine, from, to) {
-  const like = mutants.find(one => one.machine.name === machine)
-  return mutatedSpec({ ...like, decl: { ...like.decl, changes: [{ from, to }] } })
-}
-
-async function play(trial, faults = trial.faults) {
-  const lines = []
-  const { violation } = await runSchedule(trial, faults, line => lines.push(line))
-  return { property: violation?.property, log: lines.join('\n') }
-}
-
-function withCibs(trial, edit) {
-  const sites = trial.setup.sites.map(site => ({ ...site, cib: edit(site.cib) }))
-  return { ...trial, setup: { ...trial.setup, sites }, facts: sites.map(factsOf) }
-}
-
 const grant = { at: 1500, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
 
 /** The owner's machine is paused while the start of its service waits, until the other site has taken over. */

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
+import { recordFolder } from '../../host/memory-folder.ts'
 import { failing } from '../../testing/disk.ts'
 import { emptyMemory } from '../testing/records.ts'
 import { openInFlight } from './in-flight.ts'
@@ -56,7 +57,8 @@ test('an action whose process was never recorded counts as running while such a 
   expect(await Promise.race([orphan.gone, setTimeout(300, 'running')])).toBe('running')
   child.stdin.end('\n')
   expect(await once(child, 'exit')).toEqual([0, null])
-  await expect.poll(() => memory.names(), patience).toEqual([])
+  await orphan.gone
+  expect(orphan.outcome.exitCode()).toBeUndefined()
 })
 
 test('without its record a start fails before its agent runs, and a stop still runs', async () => {
@@ -76,4 +78,41 @@ test('fencing does not wait for a monitor of its device', async () => {
   void executor.run(operation('monitor', { ...device, standard: 'stonith', interval: 1_000, timeout: 600_000 }))
   const fencing = executor.fence({ device, action: 'off', target: { name: 'beta', id: 2 }, timeout: 20_000 })
   expect(await fencing).toMatchObject({ status: 0, code: 0 })
+})
+
+/** Runs an action with a record in memory, and returns the options with which a successor finds it. */
+function withKeeper(text) {
+  const { folder, script } = bench()
+  const options = { inFlight: `${folder}/in-flight`, memory: recordFolder(`${folder}/memory`), ocfRoots: [folder] }
+  script(agent, `cd ${folder}; ${text}`)
+  return { folder, options, executor: bench(options).executor }
+}
+
+test.each([
+  ['exit 3', { status: 0, code: 3 }],
+  ['kill -KILL $$', { status: 4, reason: 'the agent was killed by SIGKILL' }],
+  ['trap "" TERM; kill -TERM 0; exit 0', { status: 0, code: 0 }],
+  ['[ ! -e /proc/self/fd/3 ] && [ $# = 1 ]', { status: 0, code: 0 }],
+])('a start that runs %s has its own result, and leaves no record', async (text, result) => {
+  const { executor, options } = withKeeper(text)
+  expect(await executor.run(operation('start'))).toMatchObject(result)
+  expect(options.memory.names()).toEqual([])
+})
+
+test('a start gets a parameter whose name is no identifier, and one without its interpreter is not installed', async () => {
+  const { executor, folder } = withKeeper('grep -qz OCF_RESKEY_a.b=c /proc/$$/environ')
+  expect((await executor.run(operation('start', { parameters: new Map([['a.b', 'c']]) }))).code).toBe(0)
+  writeFileSync(`${folder}/${agent}`, '#!/no/such/shell\n')
+  expect(await executor.run(operation('start'))).toMatchObject({ status: 7, code: 5 })
+})
+
+test('an action that the exit of its daemon has cancelled leaves a record without a status, until that is forgotten', async () => {
+  const { executor, folder, options } = withKeeper('touch begun; sleep 60')
+  void executor.run(operation('promote'))
+  await expect.poll(() => existsSync(`${folder}/begun`), patience).toBe(true)
+  await executor.close()
+  const [{ task, outcome }] = bench(options).executor.orphans
+  expect([task, outcome.exitCode()]).toEqual(['promote', undefined])
+  outcome.forget()
+  expect(options.memory.names()).toEqual([])
 })

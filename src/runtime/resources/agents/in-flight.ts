@@ -1,36 +1,43 @@
 import { uptime } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type OrphanTreatment, orphanTreatment } from '../../../../gen/cluster/agent-order.ts'
+import { changesRole, type OrphanTreatment, orphanTreatment } from '../../../../gen/cluster/agent-order.ts'
 import { mayBeInFlight, needsRecord } from '../../../../gen/cluster/inheritance.ts'
 import { actionFiles } from '../../earlier/records.ts'
 import type { RecordFolder } from '../../host/memory-folder.ts'
+import { drainOutput } from './keeper.ts'
 import { hasLeaderSince, type ProcessState, processState } from './process-identity.ts'
 
 /**
  * Agents outlive a node that is killed. If its next incarnation probed during a start, it would find the resource stopped, and the
  * cluster would start it elsewhere as well. So each action is recorded before its agent starts, and its process as soon as that is known.
+ * An action that changes a role also leaves its exit status (see `keeper.ts`).
  */
 export interface InFlight {
-  /** The actions that an earlier incarnation has left running. */
+  /** The actions whose end no earlier incarnation has seen. */
   readonly orphans: readonly Orphan[]
   /** Throws if the action needs a record, and that cannot be written. `timeout` is in milliseconds. */
   readonly record: (program: string, resource: string, task: string, timeout: number) => ActionRecord
 }
 
 export interface ActionRecord {
+  /** Where the exit status belongs. */
+  readonly statusFile: string | undefined
   /** Returns a function that deletes the record. */
   readonly spawned: (pid: number) => () => void
   /** Deletes the record if no process was started. */
   readonly abandon: () => void
 }
 
-interface Orphan {
+export interface Orphan {
   readonly resource: string
   readonly task: string
   /** Milliseconds until it times out. */
   readonly left: number
+  readonly isRunning: boolean
   /** Resolves when the process has exited. */
   readonly gone: Promise<void>
+  /** Only for an action that changes a role. Its record stays until `forget`. */
+  readonly outcome?: { readonly exitCode: () => number | undefined; readonly forget: () => void }
 }
 
 /** Its times are milliseconds since the machine booted. */
@@ -52,12 +59,17 @@ export interface InFlightSystem {
   /** Whether a process that has started since then leads a session, and runs this program. */
   readonly hasLeaderSince: (began: number, program: string) => boolean
   readonly killGroup: (pid: number) => void
+  /** The exit status that a process has left in this record. */
+  readonly statusOf: (records: RecordFolder, name: string, pid: number) => string | undefined
+  /** Discards what a process prints, until the returned function is called. */
+  readonly drainOutput: (pid: number) => () => void
   /** Milliseconds since the machine booted. */
   readonly sinceBoot: () => number
   readonly sleep: (ms: number) => Promise<void>
 }
 
 const prefix = 'action-'
+const statusNameOf = (name: string): string => `status-of-${name}`
 const pollMs = 50
 let count = 0
 
@@ -65,6 +77,8 @@ const realSystem: InFlightSystem = {
   processState,
   hasLeaderSince,
   killGroup: pid => void process.kill(-pid, 'SIGKILL'),
+  statusOf: (records, name) => records.read(name),
+  drainOutput,
   sinceBoot: () => uptime() * 1000,
   sleep: ms => sleep(ms, undefined, { ref: false }),
 }
@@ -72,7 +86,7 @@ const realSystem: InFlightSystem = {
 /** Records are written to `memory`, or else to `folder`, in which earlier releases have theirs. */
 export function openInFlight(folder: string, log: (text: string) => void, memory?: RecordFolder): InFlight {
   const onDisk = actionFiles(folder)
-  const earlier = onDisk.names().flatMap(name => orphanOf(onDisk, name, realSystem) ?? [])
+  const earlier = onDisk.names().flatMap(name => orphanOf(onDisk, name, realSystem, false) ?? [])
   if (!memory) return { orphans: earlier, record: recorder(onDisk, log, realSystem) }
   const { orphans, record } = inFlightIn(memory, log, realSystem)
   return { orphans: [...earlier, ...orphans], record }
@@ -80,7 +94,10 @@ export function openInFlight(folder: string, log: (text: string) => void, memory
 
 export function inFlightIn(memory: RecordFolder, log: (text: string) => void, system: InFlightSystem): InFlight {
   const names = memory.names().filter(name => name.startsWith(prefix))
-  return { orphans: names.flatMap(name => orphanOf(memory, name, system) ?? []), record: recorder(memory, log, system) }
+  return {
+    orphans: names.flatMap(name => orphanOf(memory, name, system, true) ?? []),
+    record: recorder(memory, log, system),
+  }
 }
 
 function recorder(records: RecordFolder, log: (text: string) => void, system: InFlightSystem): InFlight['record'] {
@@ -97,19 +114,31 @@ function recorder(records: RecordFolder, log: (text: string) => void, system: In
       if (needsRecord(task)) throw new Error(text, { cause: error })
     }
     return {
+      statusFile: changesRole(task) ? records.fileOf?.(statusNameOf(name)) : undefined,
       spawned: pid => {
         hasProcess = true
         const state = system.processState(pid)
         if (state.kind === 'running')
           attempt(() => records.write(name, JSON.stringify({ ...entry, pid, since: state.since })))
-        return () => records.remove(name)
+        return () => removeRecord(records, name)
       },
       abandon: () => void (hasProcess || records.remove(name)),
     }
   }
 }
 
-function orphanOf(records: RecordFolder, name: string, system: InFlightSystem): Orphan | undefined {
+function removeRecord(records: RecordFolder, name: string): void {
+  records.remove(name)
+  records.remove(statusNameOf(name))
+}
+
+/** Only a record in memory `isOfThisBoot` for certain, so only there does a missing exit status mean anything. */
+function orphanOf(
+  records: RecordFolder,
+  name: string,
+  system: InFlightSystem,
+  isOfThisBoot: boolean,
+): Orphan | undefined {
   const entry = attempt((): Entry | null => JSON.parse(records.read(name) ?? ''))
   const pid = entry?.pid ?? Number.NaN
   const timeLeft = (): number => Math.ceil((entry?.until ?? 0) - system.sinceBoot())
@@ -124,16 +153,29 @@ function orphanOf(records: RecordFolder, name: string, system: InFlightSystem): 
     return mayBeInFlight(timeLeft(), hasCandidate) ? 'Await' : 'Ended'
   }
 
+  function exitCode(): number | undefined {
+    const text = /^\d{1,3}\n$/.exec(system.statusOf(records, statusNameOf(name), pid) ?? '')?.[0]
+    return text === undefined ? undefined : Number(text)
+  }
+
+  const forget = (): void => removeRecord(records, name)
+  const isJudged = isOfThisBoot && typeof entry?.resource === 'string' && changesRole(entry.task)
+  const isRunning = treatment() !== 'Ended'
+
   async function watch(): Promise<void> {
+    const stopDraining = isRunning && isJudged && pid > 1 ? system.drainOutput(pid) : undefined
     for (let now = treatment(); now !== 'Ended'; now = treatment()) {
       if (now === 'Kill') attempt(() => system.killGroup(pid))
       await system.sleep(pollMs)
     }
-    records.remove(name)
+    stopDraining?.()
+    if (!isJudged) forget()
   }
 
-  if (!entry || treatment() === 'Ended') return void records.remove(name)
-  return { resource: entry.resource, task: entry.task, left: Math.max(0, timeLeft()), gone: watch() }
+  if (!entry || !(isRunning || isJudged)) return void forget()
+  const { resource, task } = entry
+  const left = Math.max(0, timeLeft())
+  return { resource, task, left, isRunning, gone: watch(), ...(isJudged && { outcome: { exitCode, forget } }) }
 }
 
 function attempt<T>(work: () => T): T | undefined {

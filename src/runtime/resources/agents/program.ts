@@ -7,6 +7,7 @@ import type { Clock } from '../../host/clock.ts'
 import type { RecordFolder } from '../../host/memory-folder.ts'
 import type { ProcessWitness } from '../../host/witness.ts'
 import type { ActionRecord, InFlight } from './in-flight.ts'
+import { kept, outcomeBehindKeeper } from './keeper.ts'
 import { applyAgentLimit } from './open-files.ts'
 import { captureOutput } from './output-capture.ts'
 import type { Found } from './paths.ts'
@@ -66,6 +67,8 @@ export interface RunControl {
   readonly record?: (program: string) => ActionRecord
   /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
+  /** The file for the program's exit status. */
+  readonly statusFile?: string | undefined
   /** Notes a process in the node's traces, with the milliseconds until its deadline. */
   readonly witness?: ((program: Program, limit: number) => ProcessWitness) | undefined
   /** Logs a warning, even if the action succeeds. */
@@ -90,8 +93,13 @@ const drainMs = 50
 export function runProgram(program: Program, control: RunControl): Promise<Outcome> {
   if (!control.record) return control.system.spawn(program, control)
   try {
-    const { spawned, abandon } = control.record(program.file)
-    return control.system.spawn(program, { ...control, spawned }).finally(abandon)
+    const record = control.record(program.file)
+    const spawned = (pid: number): (() => void) => {
+      const forget = record.spawned(pid)
+      // An action is cancelled when its daemon exits, so only the next one can act on that.
+      return () => void (control.signal.aborted || forget())
+    }
+    return control.system.spawn(program, { ...control, spawned, statusFile: record.statusFile }).finally(record.abandon)
   } catch (error) {
     return Promise.resolve({ kind: 'not started', code: '', why: (error as Error).message })
   }
@@ -103,7 +111,8 @@ export function runProgram(program: Program, control: RunControl): Promise<Outco
  */
 export function spawnProgram(program: Program, control: RunControl): Promise<Outcome> {
   if (control.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
-  const launched = launch(program)
+  const keeper = control.statusFile === undefined ? undefined : kept(program, control.statusFile)
+  const launched = launch(keeper ?? program)
   if ('kind' in launched) return Promise.resolve(launched)
   const { child, stdin, stdout, stderr } = launched
   if (child.pid !== undefined && control.spawned) child.once('exit', control.spawned(child.pid))
@@ -164,7 +173,12 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
         finish(
           failure
             ? { kind: 'not started', code: failure, why: `spawn ${program.file} ${failure}` }
-            : { kind: 'exited', code, output: output.text(), errors: errorText() },
+            : ((keeper && outcomeBehindKeeper(program.file, code, errors.text())) ?? {
+                kind: 'exited',
+                code,
+                output: output.text(),
+                errors: errorText(),
+              }),
         )
       }
       // The event loop polls the pipes between a timer and `setImmediate`, so buffered output is still read.

@@ -4,6 +4,7 @@ import type { Witness } from '../../host/witness.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 import { agentLog } from './agent-log.ts'
 import { fenceDevices } from './fence-devices.ts'
+import type { Orphan } from './in-flight.ts'
 import { installedAgents } from './installed.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { type CompareCall, observedCall } from './observed.ts'
@@ -55,6 +56,8 @@ export interface Executor {
   readonly fence: (fencing: Fencing) => Promise<ActionResult>
   /** Why this agent cannot run on this node, if it cannot. */
   readonly whyMissing?: (agent: Agent) => string | undefined
+  /** The actions whose end no earlier incarnation has seen. */
+  readonly orphans?: readonly Orphan[]
   readonly installed?: () => readonly string[]
   /** Cancels all running and queued actions. Later actions are cancelled at once. */
   readonly close: () => Promise<void>
@@ -85,7 +88,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
   const devices = fenceDevices(paths)
   const inFlight =
     options.inFlight === undefined ? undefined : system.openInFlight(options.inFlight, options.log, options.memory)
-  for (const { resource, task, left, gone } of inFlight?.orphans ?? []) {
+  const orphans = inFlight?.orphans ?? []
+  for (const { resource, task, left, gone } of orphans.filter(one => one.isRunning)) {
     options.log(`${task} of ${resource} is still running from before the restart: its next action waits for it`)
     void actions.enqueue({ resource, task, interval: 0, timeout: left }, async ({ holds, signal }) => {
       holds(gone)
@@ -195,6 +199,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         fencing.target.name,
       )
     },
+    orphans,
     whyMissing: agent => whyMissing(agent, paths),
     installed: () => installedAgents(paths),
     close: actions.close,
