@@ -21,7 +21,7 @@ export interface InFlight {
 
 export interface ActionRecord {
   /** Where the exit status belongs. */
-  readonly statusFile: string | undefined
+  readonly statusFile?: string | undefined
   /** Returns a function that deletes the record. */
   readonly spawned: (pid: number) => () => void
   /** Deletes the record if no process was started. */

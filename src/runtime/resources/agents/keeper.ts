@@ -5,7 +5,16 @@
 import { existsSync, constants as fileConstants, openSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { constants } from 'node:os'
-import type { Outcome, Program } from './program.ts'
+
+interface Command {
+  readonly file: string
+  readonly args: readonly string[]
+  readonly env: Readonly<Record<string, string>>
+}
+
+type Mishap =
+  | { readonly kind: 'killed'; readonly by: string }
+  | { readonly kind: 'not started'; readonly code: string; readonly why: string }
 
 const keeperName = 'muster-keeper'
 /** The traps keep it alive if an agent signals its own process group. The agent does not inherit them. */
@@ -16,7 +25,7 @@ set -- $? "$1"; umask 77; echo $1 2>&- >"$2"; exit $1`
 const bash = '/bin/bash'
 
 /** The program under its keeper. Only bash passes on a variable whose name is no identifier, so without bash such a program has none. */
-export function kept(program: Program, statusFile: string): Program | undefined {
+export function kept<P extends Command>(program: P, statusFile: string): P | undefined {
   const isPlain = Object.keys(program.env).every(name => /^[a-z_]\w*$/i.test(name))
   if (!isPlain && !existsSync(bash)) return undefined
   const args = ['-c', script, keeperName, statusFile, program.file, ...program.args]
@@ -24,7 +33,7 @@ export function kept(program: Program, statusFile: string): Program | undefined 
 }
 
 /** A shell reports by its own exit code that the agent could not be run, or was killed. */
-export function outcomeBehindKeeper(file: string, code: number, errors: string): Outcome | undefined {
+export function outcomeBehindKeeper(file: string, code: number, errors: string): Mishap | undefined {
   const by = code < 160 && Object.entries(constants.signals).find(([, number]) => number === code - 128)?.[0]
   if (by) return { kind: 'killed', by }
   if ((code !== 126 && code !== 127) || !errors.startsWith(`${keeperName}: `)) return undefined
