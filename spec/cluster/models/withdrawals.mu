@@ -186,5 +186,5 @@ model WaitingStartOnSatellite {
   always nothingFails: 1.RemoteExecutor.own.failures == []
   always eventually settles: forall m in members: m.Controller.idle
   sometimes withdrawn: 1.wasDropped
-  expect holds
+  expect holds, distinct 97_071
 }
