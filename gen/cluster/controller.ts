@@ -51,7 +51,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { foundActive } from '../cluster/agent-calls.ts'
-import { interruptsMonitors } from '../cluster/agent-order.ts'
+import { interruptsMonitors, isWithdrawable } from '../cluster/agent-order.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
 import { type RingVerdict, RingVerdictShape, authorityOf, ignoresQuorum, unchallenged } from '../cluster/authority.ts'
 import {
@@ -125,6 +125,7 @@ import {
   type Refusal,
   type TicketHeldBack,
   TicketHeldBackShape,
+  constrains,
   isActivation,
   refusalOf,
   stopDueBeforeUnfencing,
@@ -136,7 +137,7 @@ import {
   instancesLoweredBy,
   objectionTo,
 } from '../cluster/gate/confirmation.ts'
-import { isFailureWaived, isFencingEnabled, quorumPolicyOf, recoverableRole } from '../cluster/gate/limits.ts'
+import { isFailureWaived, isFencingEnabled, limitsOf, quorumPolicyOf, recoverableRole } from '../cluster/gate/limits.ts'
 import {
   type GateMemory,
   GateMemoryShape,
@@ -171,10 +172,14 @@ import {
   GrantInDoubtShape,
   type LeaseExpired,
   LeaseExpiredShape,
+  type LeasesLapsed,
+  LeasesLapsedShape,
   type WatchGrants,
   WatchGrantsShape,
 } from '../cluster/leases.ts'
 import {
+  type ActivationsWithdrawn,
+  ActivationsWithdrawnShape,
   type Announce,
   AnnounceShape,
   type Announced,
@@ -253,6 +258,8 @@ import {
   type RequestAnswered,
   RequestAnsweredShape,
   type RoleConfirmation,
+  type RunInherited,
+  RunInheritedShape,
   type SatellitesExpected,
   SatellitesExpectedShape,
   type SatellitesSupported,
@@ -275,6 +282,8 @@ import {
   TicketStoppedShape,
   type TicketsChanged,
   TicketsChangedShape,
+  type WithdrawActivations,
+  WithdrawActivationsShape,
   booleanValue,
   nodesBeingRebooted,
   ringNodesOf,
@@ -334,6 +343,7 @@ import {
   withUnfencedMark,
   withoutHistory,
   withoutMonitor,
+  withoutPendingOperation,
 } from '../cluster/outcomes.ts'
 import {
   type Absence,
@@ -432,12 +442,13 @@ import {
   taskAsyncmon,
   taskMigrateFrom,
   taskMigrateTo,
+  taskMonitor,
   taskNotify,
   taskPromote,
   taskStart,
 } from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
-import { type SchedulerState, started, stopped } from '../policy/state.ts'
+import { type SchedulerState, promoted, started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import { longestStall } from '../totem/delivery-queue.ts'
@@ -483,6 +494,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `vacancy`: reports when the resources of a revoked ticket have stopped.
  * - `replanning`: plans again when `cluster/planner` says so.
  * - `activation`: passes each start, promotion and migration through `cluster/gate`.
+ * - `withdrawals`: withdraws a start or promotion that loses its right before its agent begins.
  * - `roles`: remembers for the gate the highest role that each instance may have.
  * - `deletions`: remembers how deleted resources have to be stopped.
  * - `plan-digests`: verifies that all members have the same plan.
@@ -565,6 +577,7 @@ const Drain$ = maker<Drain>('kind')
 const TimeReached$ = maker<ControllerMessage>('kind', 'ring', 'reading')
 const ClockTick$ = maker<ControllerMessage>('kind', 'now')
 const PauseOver$ = maker<ControllerMessage>('kind')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const RenewRing$ = maker<RenewRing>('kind')
 const WatchGrants$ = maker<WatchGrants>('kind')
 const MemberStatus$ = maker<MemberStatus>(
@@ -593,7 +606,6 @@ const Execute$ = maker<Execute>('kind', 'job', 'action')
 const CancelJob$ = maker<Directive>('kind', 'job')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const MarkUnfenced$ = maker<Directive>('kind')
-const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const Dismiss$ = maker<Directive>('kind')
@@ -614,6 +626,7 @@ const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const ActivationRefused$ = maker<ActivationRefused>('kind', 'node', 'job', 'refusal')
 const RefusedAction$ = maker<RefusedAction>('node', 'job', 'refusal')
 const ActiveWhileIsolated$ = maker<Refusal>('kind')
+const WithdrawActivations$ = maker<WithdrawActivations>('kind', 'instances')
 const Slot$ = maker<Slot>('node', 'number')
 const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
 const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
@@ -817,6 +830,8 @@ export interface ControllerState {
   readonly refusals: List<RefusedAction>
   /** Replicated. How many transitions with a refusal have directly preceded this one. */
   readonly retriesAfterRefusal: number
+  /** Local. The tickets whose lease has ended or is in doubt on this node, until the ring has learnt of that. */
+  readonly lapsed: SortedSet<string>
   /**
    * Replicated. For each node and instance, the highest role that it may have. Fence devices end with their daemon, and have no records.
    */
@@ -956,6 +971,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     memory: emptyMemory,
     refusals: List.of<RefusedAction>(),
     retriesAfterRefusal: 0,
+    lapsed: emptySet<string>(),
     roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
     mayHaveForgotten: false,
     expectedDigests: emptyMap<NodeId, List<string>>(),
@@ -1033,6 +1049,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     memory: state.memory,
     refusals: state.refusals,
     retriesAfterRefusal: state.retriesAfterRefusal,
+    lapsed: state.lapsed,
     roles: state.roles,
     mayHaveForgotten: state.mayHaveForgotten,
     expectedDigests: state.expectedDigests,
@@ -1231,6 +1248,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .exhaustive())
     .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
     .with('ResetUnproven', () => x => onResetUnproven(x))
+    .with('RunInherited', () => (x, { body }) => onRunInherited(x, body as RunInherited))
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('RebootBegan', () => (x, { body }) => onRebootBegan(x, body as RebootBegan))
@@ -1271,6 +1289,8 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
     .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
     .with('promotionPause', () => x => onReplanPause(x))
+    .with('LeasesLapsed', () => (x, { body }) => onLeasesLapsed(x, body as LeasesLapsed))
+    .with('ActivationsWithdrawn', () => (x, { body }) => onActivationsWithdrawn(x, body as ActivationsWithdrawn))
     .with('ActiveSinceBoot', () => (x, { body }) => onActiveSinceBoot(x, body as ActiveSinceBoot))
     .with('ringRenewal', () => x => onRingRenewal(x))
     .with('PlanDelayed', () => (x, { body }) => onPlanDelayed(x, body as PlanDelayed))
@@ -1292,7 +1312,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(336, alter(state.replica, { cluster }))
+  state.replica = x.wrote(343, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1303,15 +1323,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(337, emptySet<NodeId>())
+  state.members = x.wrote(344, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(338, installed)
-  state.members = x.wrote(339, all)
+  state.ring = x.wrote(345, installed)
+  state.members = x.wrote(346, all)
 }
 
 /**
@@ -1321,14 +1341,14 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  */
 function onSynchronized(x: ControllerWork, { cluster, changed, verdict }: Synchronized): void {
   const { state } = x
-  state.ringVerdict = x.wrote(340, verdict)
+  state.ringVerdict = x.wrote(347, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(341, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(348, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1341,10 +1361,13 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(342, now !== state.quorate)) return x.refuse(342) // the value is unchanged
-  state.quorate = x.wrote(343, now)
-  if (x.asked(344, has(keysOf(state.reports), self))) {
+  if (!x.asked(349, now !== state.quorate)) return x.refuse(349) // the value is unchanged
+  state.quorate = x.wrote(350, now)
+  if (x.asked(351, has(keysOf(state.reports), self))) {
     announceQuorum(x)
+  }
+  if (x.asked(352, !now)) {
+    reviewActivations(x)
   }
 }
 
@@ -1353,9 +1376,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    345,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:245:18'),
-  )) return x.refuse(345)
+    353,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:247:18'),
+  )) return x.refuse(353)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1363,11 +1386,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(346, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(346)
-  state.unsavedSighting = x.wrote(347, null)
-  if (x.asked(348, state.reportAwaitsSave)) {
+  if (!x.asked(354, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(354)
+  state.unsavedSighting = x.wrote(355, null)
+  if (x.asked(356, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(349, state.quorumAwaitsSave)) {
+  } else if (x.asked(357, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1375,8 +1398,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(350, !established)) {
-    state.seen = x.wrote(351, emptyMap<NodeId, number>())
+  if (x.asked(358, !established)) {
+    state.seen = x.wrote(359, emptyMap<NodeId, number>())
   }
 }
 
@@ -1387,11 +1410,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    352,
+    360,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    353,
+    361,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1399,7 +1422,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(354, true)
+  state.mayBeOutdated = x.wrote(362, true)
 }
 
 /**
@@ -1410,50 +1433,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(355, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(363, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(356, same(theirs2, state.ring))) {
+      if (x.asked(364, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(357, has(keysOf(state.reports), from2))) {
+      if (x.asked(365, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(358, has(keysOf(state.reports), from2))) {
+      if (x.asked(366, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(359, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(367, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(360, same(theirs3, state.ring))) {
+      if (x.asked(368, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(361, same(theirs4, state.ring))) {
-        if (x.asked(362, fencer === self)) {
+      if (x.asked(369, same(theirs4, state.ring))) {
+        if (x.asked(370, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1461,7 +1484,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(363, has(keysOf(state.reports), from2))) {
+      if (x.asked(371, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1489,27 +1512,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(364, done2)) {
+      if (x.asked(372, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(365, holdsUpDeadMan(x, node2))) {
+      if (x.asked(373, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(366, done3)) {
+      if (x.asked(374, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(367, !state.unfencingFailed)) {
+      if (x.asked(375, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1521,7 +1544,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(368, has(keysOf(state.reports), from2))) {
+      if (x.asked(376, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1529,15 +1552,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(369, same(theirs, state.ring))) {
+      if (x.asked(377, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(370, same(theirs2, state.ring))) {
-        if (x.asked(371, fencer === self)) {
+      if (x.asked(378, same(theirs2, state.ring))) {
+        if (x.asked(379, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1545,7 +1568,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(372, has(keysOf(state.reports), from2))) {
+      if (x.asked(380, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1557,14 +1580,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(373, same(theirs3, state.ring))) {
+      if (x.asked(381, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(374, same(theirs4, state.ring))) {
+      if (x.asked(382, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1575,7 +1598,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(375, same(theirs5, state.ring))) {
+      if (x.asked(383, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1602,15 +1625,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(376, probes)
-  state.survived = x.wrote(377, sameBoot)
+  state.inherited = x.wrote(384, probes)
+  state.survived = x.wrote(385, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(378, true)
+  state.resetUnproven = x.wrote(386, true)
   doubtOwnRoles(x)
+}
+
+/** The CIB that comes later may have other parameters. (spec/cluster/controller/inherited.mu) */
+function onRunInherited(x: ControllerWork, { job }: RunInherited): void {
+  execute(x, job, null, -1)
+  outdateOwn(x, setOf<string>([job.name]))
 }
 
 /**
@@ -1621,12 +1650,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    379,
+    387,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(379)
-  state.own = x.wrote(380, afterResult(x, state.own, job, ending))
+  )) return x.refuse(387)
+  state.own = x.wrote(388, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1636,32 +1665,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(381, done2 && action !== 'on')) {
-    state.fenced = x.wrote(382, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(389, done2 && action !== 'on')) {
+    state.fenced = x.wrote(390, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(383, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(391, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(384, has(state.rebooting, node) && has(state.members, node))) return x.refuse(384)
+  if (!x.asked(392, has(state.rebooting, node) && has(state.members, node))) return x.refuse(392)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(385, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(393, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(386, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(394, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1671,6 +1700,14 @@ function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
 /** spec/cluster/controller/requests.mu */
 function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest): void {
   const { state } = x
+  if (order.kind === 'SetTicket') {
+    const { ticket } = order
+    forgetLapses(x, setOf<string>([ticket]))
+  } else {}
+  if (order.kind === 'LeaseTicket') {
+    const { ticket: ticket2 } = order
+    forgetLapses(x, setOf<string>([ticket2]))
+  } else {}
   matched: {
     if (order.kind === 'Retire') {
       beginShutdown(x, from2)
@@ -1683,25 +1720,25 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(387, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(395, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:30:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:32:9'),
         )
         break matched
       }
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(388, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
-        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:33:9'), entry)
+      if (x.asked(396, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:35:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(389, !has(online(x), node3))) {
+      if (x.asked(397, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1713,26 +1750,26 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(390, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(398, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(391, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(399, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
-      const { ticket, granted, standby } = order
-      trackTicketStop(x, ticket, standby || !granted)
+      const { ticket: ticket3, granted, standby } = order
+      trackTicketStop(x, ticket3, standby || !granted)
       break matched
     }
     if (order.kind === 'LeaseTicket') {
-      const { ticket: ticket2, standby: standby2 } = order
-      trackTicketStop(x, ticket2, standby2)
+      const { ticket: ticket4, standby: standby2 } = order
+      trackTicketStop(x, ticket4, standby2)
       break matched
     }
     {
@@ -1740,7 +1777,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(392, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(400, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1750,12 +1787,17 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(393, unsure)
-  if (x.asked(394, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  const hasChanged = !same(tickets, state.replica.cluster.cib.tickets) || !same(unsure, state.doubtedTickets)
+  state.doubtedTickets = x.wrote(401, unsure)
+  if (x.asked(402, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(395, state.phase === 'Acting')) {
+  forgetLapses(x, without(state.lapsed, keysOf(tickets)))
+  if (x.asked(403, hasChanged)) {
+    reviewActivations(x)
+  }
+  if (x.asked(404, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1763,11 +1805,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(396, !same(written, state.attributes))) return x.refuse(396) // nothing has changed
+  if (!x.asked(405, !same(written, state.attributes))) return x.refuse(405) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(397, written)
+  state.attributes = x.wrote(406, written)
   // the first transition on this ring will use them
-  if (!x.asked(398, state.phase === 'Acting')) return x.refuse(398)
+  if (!x.asked(407, state.phase === 'Acting')) return x.refuse(407)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1806,7 +1848,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(399, true)
+  state.held = x.wrote(408, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1817,13 +1859,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(400, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(400)
+  if (!x.asked(409, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(409)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      401,
+      410,
       hostOf(
         valueAt(
           state.steps,
@@ -1836,7 +1878,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(402, true)
+  state.held = x.wrote(411, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1859,12 +1901,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(403, state.held || !same(without2, state.unheard))) return x.refuse(403)
-  if (x.asked(404, !same(without2, state.unheard))) {
+  if (!x.asked(412, state.held || !same(without2, state.unheard))) return x.refuse(412)
+  if (x.asked(413, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(405, false)
-  state.unheard = x.wrote(406, without2)
+  state.held = x.wrote(414, false)
+  state.unheard = x.wrote(415, without2)
   afterEvent(x)
 }
 
@@ -1872,7 +1914,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(407, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(407)
+  if (!x.asked(416, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(416)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1885,7 +1927,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(408, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(417, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1898,7 +1940,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(409, id === shutdownBarrierId)) return x.refuse(409) // the answer is for the runtime
+  if (!x.asked(418, id === shutdownBarrierId)) return x.refuse(418) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1906,7 +1948,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(410, state.phase === 'Acting')) {
+  if (x.asked(419, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1915,12 +1957,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(411, state.phase === 'Acting' && self === senior(x))) return x.refuse(411)
+  if (!x.asked(420, state.phase === 'Acting' && self === senior(x))) return x.refuse(420)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    412,
+    421,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1929,15 +1971,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(413, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(422, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    414,
+    423,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(414)
+  )) return x.refuse(423)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1970,23 +2012,52 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(415, sendsTicks(x))) return x.refuse(415) // another member keeps the time
+  if (!x.asked(424, sendsTicks(x))) return x.refuse(424) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(416, state.phase === 'Acting')) return x.refuse(416) // a new ring gets a transition anyway
+  if (!x.asked(425, state.phase === 'Acting')) return x.refuse(425) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
+}
+
+/** spec/cluster/controller/withdrawals.mu */
+function onLeasesLapsed(x: ControllerWork, { tickets }: LeasesLapsed): void {
+  const { state } = x
+  state.lapsed = x.wrote(426, union(state.lapsed, tickets))
+  reviewActivations(x)
+}
+
+/**
+ * No member waits for an action that a later transition has overtaken.
+ * (spec/cluster/controller/withdrawals.mu)
+ */
+function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdrawn): void {
+  const { state } = x
+  for (const job of jobs.items) {
+    const command = RunOperation$({ kind: 'Runs', host: place(x) ?? -1, job })
+    if (x.asked(
+      427,
+      !same(withoutPendingOperation(state.own, job), state.own) ||
+        state.phase === 'Acting' && has(state.index.flying, command),
+    )) {
+      x.emit(RenewRing$({ kind: 'RenewRing' }))
+    }
+    dropOwnPending(x, job)
+    if (x.asked(428, size(outcomesOf(state.own, job)) === 0)) {
+      execute(x, jobFor(historyOf(state.own, job), taskMonitor, defaultOperationTimeout), null, -1)
+    }
+  }
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(417, size(instances) !== 0)) return x.refuse(417) // nothing was left active
+  if (!x.asked(429, size(instances) !== 0)) return x.refuse(429) // nothing was left active
   state.roles = x.wrote(
-    418,
+    430,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -1994,7 +2065,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(419, state.dissenter !== null)) {
+  if (x.asked(431, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2002,9 +2073,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(420, 'PatientPlan')
+  state.delayedPlan = x.wrote(432, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(421, usesTickets || afterHalt)) {
+  if (x.asked(433, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2013,9 +2084,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(422, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(434, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(423, usesTickets)) {
+  } else if (x.asked(435, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2023,17 +2094,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(424, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(425, null)
+  if (x.asked(436, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(437, null)
   }
-  state.delayedPlan = x.wrote(426, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(438, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(427, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(439, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2051,14 +2122,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(428, 'HungPlan')
+  state.abandonedFor = x.wrote(440, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(429, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(441, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2473,17 +2544,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(40, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:197:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:197:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:198:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:198:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:198:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:199:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:198:9',
+          'spec/cluster/controller/status-exchange.mu:199:9',
         ),
       })
     } else {
@@ -2492,18 +2563,18 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:200:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:201:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:200:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:201:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:200:9',
+          'spec/cluster/controller/status-exchange.mu:201:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:203:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:204:78'))
     ).map(([n2, h2]) => n2),
   )
   if (x.asked(41, size(down) !== 0)) {
@@ -2516,14 +2587,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:207:16',
+      'spec/cluster/controller/status-exchange.mu:208:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:209:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:210:51'),
     ),
   })
   beginReplica(x, cib)
@@ -2561,6 +2632,7 @@ function updateQuorum(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
   reportFencingDue(x)
+  reviewActivations(x)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -2830,7 +2902,7 @@ function markShutdown(x: ControllerWork, h: number): void {
 }
 
 /**
- * These three change only `own`. The replica follows by this node's report, or has been changed by the caller.
+ * These change only `own`. The replica follows by this node's report, or has been changed by the caller.
  * (spec/cluster/controller/histories.mu)
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
@@ -2839,15 +2911,21 @@ function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
 }
 
 /** spec/cluster/controller/histories.mu */
+function dropOwnPending(x: ControllerWork, job: Job): void {
+  const { state } = x
+  state.own = x.wrote(95, withoutPendingOperation(state.own, job))
+}
+
+/** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(95, asSurvivor(state.own))
+  state.own = x.wrote(96, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(96, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(97, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2858,7 +2936,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(97, has(keysOf(state.reports), from2))) {
+    if (x.asked(98, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2873,21 +2951,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     const isKnownFailure = repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(98, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(99, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
     }
-    if (x.asked(99, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(100, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(100, from2 === self)) {
+      if (x.asked(101, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(101, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(102, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(102, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(103, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
-    if (x.asked(103, size(mine) !== 0)) {
+    if (x.asked(104, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h)))
     }
   }
@@ -2900,13 +2978,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    104,
+    105,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    105,
+    106,
     given(
       place(x),
       it =>
@@ -2923,10 +3001,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(106, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(107, requests)
-  if (x.asked(108, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(109, false)
+  if (!x.asked(107, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(108, requests)
+  if (x.asked(109, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(110, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -2940,11 +3018,11 @@ function fenceRivals(x: ControllerWork): void {
   const { state } = x
   const waiting = keepKeys(state.replica.cluster.hosts, without(rivals(x), keysOf(state.fencing)))
   // no fencing of a rival is held up
-  if (!x.asked(110, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
-  if (!x.asked(111, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
+  if (!x.asked(111, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
+  if (!x.asked(112, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
   // the fallback will fence them
   if (!x.asked(
-    112,
+    113,
     $attempt<Transition>(
       () => $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib),
     ) !== null,
@@ -2954,7 +3032,7 @@ function fenceRivals(x: ControllerWork): void {
   )
   if (transition !== null) {
     const actions = fencingIn(mapValues(canonicalSteps(transition), s => alter(s, { begun: true })))
-    if (!x.asked(113, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
+    if (!x.asked(114, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
     prepareFencing(x, transition.work)
     requestFencing(
       x,
@@ -3007,13 +3085,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(114, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(115, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(115, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(116, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:127:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:130:30')))
-  if (x.asked(116, !alive)) {
+  if (x.asked(117, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3023,12 +3101,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(117, alive || size(over) === 0)) {
+  if (x.asked(118, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(118, node === self)) {
+  if (x.asked(119, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3045,7 +3123,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    119,
+    120,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:155:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3060,7 +3138,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(120, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(121, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3069,7 +3147,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(121, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(122, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3083,41 +3161,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(122, emptySet<NodeId>())
+  state.fenced = x.wrote(123, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(123, true)
+  state.deadManFailed = x.wrote(124, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(124, true)
+  state.unfencingFailed = x.wrote(125, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(125, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(126, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(126, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(127, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(127, emptySet<string>())
+  state.doubted = x.wrote(128, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(128, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(129, union(state.doubted, known.doubted))
   }
 }
 
@@ -3125,16 +3203,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(129, plan.doubted)
-  state.exposed = x.wrote(130, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(131, routesOf(state.steps, work))
+  state.doubted = x.wrote(130, plan.doubted)
+  state.exposed = x.wrote(131, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(132, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(132, size(state.doubted) !== 0)
-  state.routes = x.wrote(133, emptyMap<number, Route>())
+  state.exposed = x.wrote(133, size(state.doubted) !== 0)
+  state.routes = x.wrote(134, emptyMap<number, Route>())
 }
 
 /**
@@ -3168,17 +3246,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(134, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(135, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    135,
+    136,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(136, !state.stale)) {
-    state.doubted = x.wrote(137, without(state.doubted, names))
+  if (x.asked(137, !state.stale)) {
+    state.doubted = x.wrote(138, without(state.doubted, names))
   }
 }
 
@@ -3188,9 +3266,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(138, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(139, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    139,
+    140,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3204,14 +3282,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      140,
+      141,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(141, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(142, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(142, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(143, put(state.vacant, ticket, result))
     }
-    if (x.asked(143, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(144, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3221,7 +3299,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    144,
+    145,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3229,7 +3307,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(145, node === self)) {
+  if (x.asked(146, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3237,7 +3315,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(146, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(147, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3263,10 +3341,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(147, !state.quorate)) {
+  if (x.asked(148, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(148, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(149, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3276,7 +3354,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:103:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:108:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       noteProbed(x, h, job)
@@ -3310,49 +3388,49 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      149,
+      150,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:135:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:140:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:136:36'),
-        'spec/cluster/controller/requests.mu:136:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:141:36'),
+        'spec/cluster/controller/requests.mu:141:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:138:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:143:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:137:9',
+          'spec/cluster/controller/requests.mu:142:9',
         ),
       })
-    } else if (x.asked(150, has(keysOf(state.reports), n))) {
+    } else if (x.asked(151, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:142:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:142:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:147:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:147:48').own,
           ),
-          'spec/cluster/controller/requests.mu:142:9',
+          'spec/cluster/controller/requests.mu:147:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(151, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(152, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:147:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:152:50')] as const
           ),
         ),
       ),
@@ -3372,13 +3450,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(152, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(153, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    153,
+    154,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(154, true)
+  state.held = x.wrote(155, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3403,11 +3481,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(155, size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(156, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    156,
+    157,
     has(union(rivals(x), rivalsIn(cluster)), node) &&
       !isClean(
         itemAt(
@@ -3428,10 +3506,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(157, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(158, true)
+  if (!x.asked(158, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(159, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(159, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
+  if (x.asked(160, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3439,7 +3517,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(160, has(state.remotes, host))) {
+  if (x.asked(161, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:72:54'),
@@ -3456,13 +3534,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(161, node === self)) {
+    if (x.asked(162, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(162, node === self)) return // another node shuts down
+    if (!x.asked(163, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3473,8 +3551,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(163, state.exposed)) {
-    if (!x.asked(164, h === place(x))) return // another node leaves
+  if (x.asked(164, state.exposed)) {
+    if (!x.asked(165, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3485,8 +3563,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(165, h === place(x))) return // another node leaves
-  state.released = x.wrote(166, true)
+  if (!x.asked(166, h === place(x))) return // another node leaves
+  state.released = x.wrote(167, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3500,8 +3578,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
-  state.time = x.wrote(167, adopted.time)
-  state.locks = x.wrote(168, adopted.locks)
+  state.time = x.wrote(168, adopted.time)
+  state.locks = x.wrote(169, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3510,15 +3588,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(169, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(170, calendarOf(cib) !== null)
+  if (!x.asked(170, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(171, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(171, self === senior(x))) {
+  if (x.asked(172, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3530,11 +3608,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(172, now)
-  state.awaitingTime = x.wrote(173, false)
-  state.locks = x.wrote(174, datedAt(state.locks, now.utc))
+  state.time = x.wrote(173, now)
+  state.awaitingTime = x.wrote(174, false)
+  state.locks = x.wrote(175, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(175, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(176, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3543,7 +3621,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    176,
+    177,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3557,30 +3635,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(177, plan.locks)
-  if (x.asked(178, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(178, plan.locks)
+  if (x.asked(179, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(179, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(180, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(180, null)
+  state.nextExpiry = x.wrote(181, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(181, keepsTime(x, node))) {
+  if (x.asked(182, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  if (!x.asked(182, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  if (!x.asked(183, failed(job, ending) && ending.at < now)) return // the result has kept its date
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    183,
+    184,
     put(
       state.postdated,
       node,
@@ -3605,10 +3683,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(184, corrected < date)) {
+      if (x.asked(185, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          185,
+          186,
           put(
             state.postdated,
             node,
@@ -3627,23 +3705,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(186, has(state.locks, name2))) {
-    state.locks = x.wrote(187, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(187, has(state.locks, name2))) {
+    state.locks = x.wrote(188, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(188, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(189, dropKeys(state.locks, names))
+  if (!x.asked(189, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(190, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(190, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(191, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3662,11 +3740,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(191, true)
+      state.partial = x.wrote(192, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        192,
+        193,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3687,10 +3765,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(193, false)
+  state.partial = x.wrote(194, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(194, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(195, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3701,7 +3779,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    195,
+    196,
     pauseOn(
       itemAt(
         state.replica.cluster.cib.nodes,
@@ -3713,7 +3791,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
       0,
   )) return
   state.pausedPromotions = x.wrote(
-    196,
+    197,
     put(
       state.pausedPromotions,
       name2,
@@ -3725,7 +3803,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(197, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(198, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3753,7 +3831,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(198, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(199, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3767,7 +3845,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(199, rememberOperation(state.memory, state.replica.cluster, job, target))
+  state.memory = x.wrote(200, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3775,7 +3853,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(200, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(201, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3809,7 +3887,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(201, append(state.refusals, action))
+  state.refusals = x.wrote(202, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3822,23 +3900,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    202,
+    203,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(203, List.of<RefusedAction>())
+  state.refusals = x.wrote(204, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(204, now)
+  state.memory = x.wrote(205, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    205,
+    206,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3852,20 +3930,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(206, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(207, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(207, nodes)
+  state.neverQuorate = x.wrote(208, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(208, true)
-  state.neverQuorate = x.wrote(209, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(209, true)
+  state.neverQuorate = x.wrote(210, emptySet<NodeId>())
 }
 
 /**
@@ -3875,7 +3953,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(210, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(211, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
@@ -3884,18 +3962,60 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   )
 }
 
+/** spec/cluster/controller/withdrawals.mu */
+function forgetLapses(x: ControllerWork, tickets: SortedSet<string>): void {
+  const { state } = x
+  state.lapsed = x.wrote(212, without(state.lapsed, tickets))
+}
+
+/**
+ * Whether this node holds back an action that the gate has just admitted, on itself or on a satellite.
+ * (spec/cluster/controller/withdrawals.mu)
+ */
+function withholds(x: ControllerWork, h: number, job: Job): boolean {
+  const { state } = x
+  const knowsMore = !state.quorate || size(state.lapsed) !== 0
+  const isWithheld = knowsMore &&
+    isWithdrawable(job.task) &&
+    (h === place(x) || has(state.remotes, h)) &&
+    hasLostRight(x, job)
+  if (x.asked(213, isWithheld)) {
+    x.emit(RenewRing$({ kind: 'RenewRing' }))
+  }
+  return isWithheld
+}
+
+/** Runs when a right may have ended. (spec/cluster/controller/withdrawals.mu) */
+function reviewActivations(x: ControllerWork): void {
+  const { state } = x
+  const instances = pendingWithoutRight(x, state.own)
+  if (x.asked(214, size(instances) !== 0)) {
+    x.emit(WithdrawActivations$({ kind: 'WithdrawActivations', instances }))
+  }
+  if (!x.asked(215, state.phase === 'Acting')) return // the sessions of the satellites have ended
+  if (x.asked(
+    216,
+    keysOf(state.remotes).items.some(
+      h => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/withdrawals.mu:72:44')) &&
+        size(pendingWithoutRight(x, hostHistory(x, h))) !== 0
+    ),
+  )) {
+    x.emit(RenewRing$({ kind: 'RenewRing' }))
+  }
+}
+
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(211, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(217, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    212,
+    218,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(213, target !== node)) {
-    state.roles = x.wrote(214, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(219, target !== node)) {
+    state.roles = x.wrote(220, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3905,14 +4025,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    215,
+    221,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    216,
+    222,
     setRecord(
       state.roles,
       node,
@@ -3931,10 +4051,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(217, history.class !== 'stonith')) {
+      if (x.asked(223, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          218,
+          224,
           setRecord(
             state.roles,
             n,
@@ -3955,19 +4075,19 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(219, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(225, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(220, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(226, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(221, true)
+  state.mayHaveForgotten = x.wrote(227, true)
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -3995,13 +4115,13 @@ function mergeRoles(x: ControllerWork): void {
       ),
     ),
   )
-  state.roles = x.wrote(222, keepPairs(merged, (n3, records) => size(records) !== 0))
+  state.roles = x.wrote(228, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    223,
+    229,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(224, false)
+    state.mayHaveForgotten = x.wrote(230, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -4009,14 +4129,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  if (!x.asked(225, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
+  if (!x.asked(231, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(226, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(227, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(232, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(233, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4036,8 +4156,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(228, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  state.deletions = x.wrote(229, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(234, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(235, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4048,15 +4168,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(230, !state.deletions.items.some(one => has(one.operations, job.name)))) return
-  state.deletions = x.wrote(231, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(236, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(237, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(232, size(known) !== 0)) {
-    state.deletions = x.wrote(233, union(state.deletions, known))
+  if (x.asked(238, size(known) !== 0)) {
+    state.deletions = x.wrote(239, union(state.deletions, known))
   }
 }
 
@@ -4066,17 +4186,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(234, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(240, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(235, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(241, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    236,
+    242,
     !keepKeys(state.replica.cluster.hosts, state.members).values.some(
       h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
     ),
@@ -4085,7 +4205,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(237, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(243, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4095,12 +4215,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(238, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
+  if (!x.asked(244, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(239, isFallback)) {
+  if (x.asked(245, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4109,7 +4229,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    240,
+    246,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4122,10 +4242,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(241, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(242, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(247, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(248, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      243,
+      249,
       put(
         state.expectedDigests,
         from2,
@@ -4133,7 +4253,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(244, from2)
+    state.dissenter = x.wrote(250, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -4143,11 +4263,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { self, state } = x
-  if (x.asked(245, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(251, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(246, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(247, true)
+  if (x.asked(252, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(253, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4159,11 +4279,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(248, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(254, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(249, false)
-    if (x.asked(250, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(255, false)
+    if (x.asked(256, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4173,30 +4293,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(251, true)
+  state.planFailed = x.wrote(257, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(252, isFallback)
+  state.followsFallback = x.wrote(258, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(253, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(259, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    254,
+    260,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(255, state.phase === 'Acting')) {
+  if (x.asked(261, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4209,7 +4329,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(256, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(262, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4225,14 +4345,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(257, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(258, 'UrgentPlan')
-  state.abandonedFor = x.wrote(259, reason)
-  if (x.asked(260, !has(state.armed, urgency))) {
+  if (!x.asked(263, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(264, 'UrgentPlan')
+  state.abandonedFor = x.wrote(265, reason)
+  if (x.asked(266, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
-  if (x.asked(261, !has(state.armed, ticketWait))) {
+  if (x.asked(267, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4240,7 +4360,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(262, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(268, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4251,10 +4371,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(263, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(264, 'HungPlan')
+  if (x.asked(269, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(270, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(265, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(271, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4269,10 +4389,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    266,
+    272,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(267, 'LostTicket')
+  state.abandonedFor = x.wrote(273, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4280,7 +4400,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    268,
+    274,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4293,10 +4413,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(269, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(270, null)
+  if (x.asked(275, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(276, null)
   }
-  if (x.asked(271, state.planFailed)) {
+  if (x.asked(277, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4310,29 +4430,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(272, true)
-  state.onlyNotified = x.wrote(273, false)
-  state.restarting = x.wrote(274, emptySet<number>())
+  state.stale = x.wrote(278, true)
+  state.onlyNotified = x.wrote(279, false)
+  state.restarting = x.wrote(280, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(275, completing)
+  state.restarting = x.wrote(281, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(276, union(state.lasting, ids))
+  state.lasting = x.wrote(282, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(277, now)
-  state.index = x.wrote(278, indexOf(state.steps))
+  state.steps = x.wrote(283, now)
+  state.index = x.wrote(284, indexOf(state.steps))
 }
 
 /**
@@ -4344,7 +4464,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    279,
+    285,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4353,10 +4473,10 @@ function afterEvent(x: ControllerWork): void {
   resumePlans(x)
   fenceRivals(x)
   reviewStanding(x)
-  if (x.asked(280, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(286, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(281, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(287, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4378,34 +4498,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(282, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(288, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(283, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(284, state.stale)) {
+  if (!x.asked(289, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(290, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(285, !state.held)) return // satellites have yet to report
-  if (!x.asked(286, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(287, state.stale && !underWay(x))) {
+  if (!x.asked(291, !state.held)) return // satellites have yet to report
+  if (!x.asked(292, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(293, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(288, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(294, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(289, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(295, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:119:5')
     computeTransition(x)
   }
-  if (x.asked(290, state.stale)) {
-    state.due = x.wrote(291, emptySet<number>())
-    state.backlog = x.wrote(292, emptyMap<number, List<number>>())
+  if (x.asked(296, state.stale)) {
+    state.due = x.wrote(297, emptySet<number>())
+    state.backlog = x.wrote(298, emptyMap<number, List<number>>())
   }
-  if (!x.asked(293, !state.stale)) return // actions are in flight
+  if (!x.asked(299, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(294, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(300, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:127:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4413,9 +4533,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(295, size(actions) > 1)) {
+  if (x.asked(301, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(296, size(absent) >= size(state.members))) {
+    if (x.asked(302, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4447,9 +4567,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(297, emptySet<number>())
+  state.due = x.wrote(303, emptySet<number>())
   if (x.asked(
-    298,
+    304,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4467,8 +4587,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(299, isFull(x, h))) {
-        state.backlog = x.wrote(300, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(305, isFull(x, h))) {
+        state.backlog = x.wrote(306, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4484,10 +4604,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:174:54'))
-  for (let turn = 0; x.asked(301, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(307, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:174:5')
     if (x.asked(
-      302,
+      308,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:10')) &&
         !valueAt(
           state.steps,
@@ -4500,7 +4620,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    303,
+    309,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4512,21 +4632,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      304,
+      310,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(305, false)
+      state.onlyNotified = x.wrote(311, false)
     }
-    state.due = x.wrote(306, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(312, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      307,
+      313,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:189:39')),
     )
-    state.steps = x.wrote(308, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(314, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4535,7 +4655,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(309, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(315, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:203:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4570,12 +4690,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(310, planned === null)) {
+  if (x.asked(316, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(311, planned !== null)) return // a member cannot plan
+  if (!x.asked(317, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(312, planned.begins)) {
+    if (x.asked(318, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4595,14 +4715,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(313, emptySet<number>())
-  state.stale = x.wrote(314, false)
-  state.restarting = x.wrote(315, emptySet<number>())
+  state.lasting = x.wrote(319, emptySet<number>())
+  state.stale = x.wrote(320, false)
+  state.restarting = x.wrote(321, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(316, planned)
-  state.index = x.wrote(317, indexOf(state.steps))
-  state.due = x.wrote(318, keysOf(state.steps))
-  state.backlog = x.wrote(319, emptyMap<number, List<number>>())
+  state.steps = x.wrote(322, planned)
+  state.index = x.wrote(323, indexOf(state.steps))
+  state.due = x.wrote(324, keysOf(state.steps))
+  state.backlog = x.wrote(325, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4611,14 +4731,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(320, unabortable(state.steps, work))
+  state.lasting = x.wrote(326, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(321, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(327, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(322, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(328, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4637,24 +4757,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(323, admitted)) return // the gate has refused it
+  if (!x.asked(329, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:295:45').action
-  if (x.asked(324, job.task === taskStart)) {
+  if (x.asked(330, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(325, has(state.remotes, h))) {
-    commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
-  }
-  if (x.asked(326, route !== null)) {
+  if (x.asked(331, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(327, h === place(x))) {
+  const isWithheld = withholds(x, h, job)
+  if (!x.asked(332, !isWithheld)) return // the ring has yet to learn that the right to it has ended
+  if (x.asked(333, has(state.remotes, h))) {
+    commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
+  }
+  if (x.asked(334, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4666,28 +4788,28 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:310:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:312:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:312:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:314:59'))
         : false,
   )
-  if (x.asked(328, hostOf(step) === null || unreachable)) {
+  if (x.asked(335, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(329, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(336, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      330,
+      337,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:319:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:321:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(331, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(338, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4707,9 +4829,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(332, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(339, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(333, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(340, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4730,12 +4852,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(334, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(341, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(335, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(342, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4971,8 +5093,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:118:24'),
-    'spec/cluster/controller/requests.mu:118:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:123:24'),
+    'spec/cluster/controller/requests.mu:123:7',
   ).name !==
     name2 &&
     !has(online(x), node) &&
@@ -5103,6 +5225,36 @@ function awaitsRenewal({ state }: ControllerReading, job: Job): boolean {
  */
 function isNeverQuorate({ state }: ControllerReading): boolean {
   return !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped
+}
+
+/**
+ * Whether a start or promotion has lost its right. While the controller waits, the replica's quorum and tickets mean nothing.
+ * (spec/cluster/controller/withdrawals.mu)
+ */
+function hasLostRight({ state }: ControllerReading, job: Job): boolean {
+  const cib = state.replica.cluster.cib
+  if (!isConfigured(job, cib)) {
+    return true
+  }
+  const limits = limitsOf(cib, job.name)
+  const role: number = job.task === taskPromote ? promoted : started
+  const acts = state.phase === 'Acting'
+  const needed = setOf<string>(limits.tickets.items.filter(t => constrains(t, role)).map(t => t.ticket))
+  return limits.needsQuorum && role > limits.recoverable && (!state.quorate || acts && !cib.quorate) ||
+    meets(needed, union(state.lapsed, state.doubtedTickets)) ||
+    acts && needed.items.some(ticket => get(cib.tickets, ticket) !== false) ||
+    acts && limits.unowned.items.some(t2 => constrains(t2, role) && has(cib.tickets, t2.ticket))
+}
+
+/** spec/cluster/controller/withdrawals.mu */
+function pendingWithoutRight(x: ControllerReading, history: NodeHistory): SortedSet<Instance> {
+  return setOf<Instance>(
+    history.histories.items.filter(
+      h => h.outcomes.items.some(
+        o => o.status === statusPending && isWithdrawable(o.task) && hasLostRight(x, jobFor(h, o.task, 0))
+      )
+    ).map(h => instanceOf(h)),
+  )
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -5286,18 +5438,18 @@ const sites: readonly Site[] = [
   /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
   /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 12, text: 'n == self' },
   /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 5, text: 'become Acting', field: 'phase' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 8, text: 'tracksSurvivors()' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 10, text: 'n in members' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 8, text: 'down != {}' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 8, text: 'awaitingNodes' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 237, column: 8, text: 'quorum()' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 252, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'become Acting', field: 'phase' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'tracksSurvivors()' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 197, column: 10, text: 'n in members' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 8, text: 'down != {}' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 219, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 238, column: 8, text: 'quorum()' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 254, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 255, column: 5, text: 'fresh := false', field: 'fresh' },
   /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5316,14 +5468,14 @@ const sites: readonly Site[] = [
   /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
   /* 66 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'standing != Recognised', reason: 'it cannot change' },
   /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 33, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 36, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 43, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 46, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 53, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 54, column: 5, text: 'survived := false', field: 'survived' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 55, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 57, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
   /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
   /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
@@ -5343,341 +5495,353 @@ const sites: readonly Site[] = [
   /* 92 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
   /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
   /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
-  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 138 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
-  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 135, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 141, column: 17, text: 'n in keys(reports)' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 8, text: 'given.hosts != before.hosts' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 257 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 268 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 309 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
-  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'h in remotes' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 302, column: 8, text: 'route != None' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'Some(h) == place()' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 315, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 335 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
-  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'members := all', field: 'members' },
-  /* 340 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 341 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 342 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 344 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'self in keys(reports)' },
-  /* 345 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 349 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 355 */ { kind: 'where', file, line: 104, column: 49, text: 'theirs == ring and from in members' },
-  /* 356 */ { kind: 'where', file, line: 105, column: 35, text: 'theirs == ring' },
-  /* 357 */ { kind: 'where', file, line: 106, column: 28, text: 'from in keys(reports)' },
-  /* 358 */ { kind: 'where', file, line: 107, column: 42, text: 'from in keys(reports)' },
-  /* 359 */ { kind: 'where', file, line: 108, column: 35, text: 'done and from in keys(reports)' },
-  /* 360 */ { kind: 'where', file, line: 109, column: 42, text: 'theirs == ring' },
-  /* 361 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 362 */ { kind: 'if', file, line: 110, column: 63, text: 'fencer == self' },
-  /* 363 */ { kind: 'where', file, line: 113, column: 30, text: 'from in keys(reports)' },
-  /* 364 */ { kind: 'where', file, line: 123, column: 35, text: 'done' },
-  /* 365 */ { kind: 'where', file, line: 124, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 366 */ { kind: 'where', file, line: 125, column: 34, text: 'done' },
-  /* 367 */ { kind: 'where', file, line: 126, column: 28, text: 'not unfencingFailed' },
-  /* 368 */ { kind: 'where', file, line: 128, column: 28, text: 'from in keys(reports)' },
-  /* 369 */ { kind: 'where', file, line: 132, column: 42, text: 'theirs == ring' },
-  /* 370 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 371 */ { kind: 'if', file, line: 133, column: 63, text: 'fencer == self' },
-  /* 372 */ { kind: 'where', file, line: 136, column: 30, text: 'from in keys(reports)' },
-  /* 373 */ { kind: 'where', file, line: 138, column: 42, text: 'theirs == ring' },
-  /* 374 */ { kind: 'where', file, line: 139, column: 35, text: 'theirs == ring' },
-  /* 375 */ { kind: 'where', file, line: 141, column: 40, text: 'theirs == ring' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
-  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 384 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 387 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 388 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 32, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 33, text: 'node not in online()' },
-  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 45, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 63, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'phase == Acting' },
-  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 38, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 114, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
+  /* 120 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'not quorate' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 101, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 17, text: 'n in keys(reports)' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 151, column: 8, text: 'given.hosts != before.hosts' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 189 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 191 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
+  /* 217 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 244 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 272 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
+  /* 291 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 295 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 299 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
+  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 305 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 307 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 315 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
+  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
+  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'Some(h) == place()' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 342 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'members := all', field: 'members' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 349 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 351 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'self in keys(reports)' },
+  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 187, column: 8, text: 'not now' },
+  /* 353 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 247, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 363 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
+  /* 364 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
+  /* 365 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
+  /* 366 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
+  /* 367 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
+  /* 368 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 369 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
+  /* 370 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
+  /* 371 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
+  /* 372 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
+  /* 373 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 374 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
+  /* 375 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
+  /* 376 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
+  /* 377 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 378 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
+  /* 379 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
+  /* 380 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
+  /* 381 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
+  /* 382 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
+  /* 383 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 389 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 395 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 396 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 397 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node not in online()' },
+  /* 398 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 47, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 66, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 67, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 72, column: 8, text: 'hasChanged' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'phase == Acting' },
+  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 77, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 80, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
+  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 430 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 438 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5783,6 +5947,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'memory', shape: GateMemoryShape, durable: false, phases: ['Acting'] },
     { name: 'refusals', shape: { kind: 'list', of: RefusedActionShape }, durable: false, phases: ['Acting'] },
     { name: 'retriesAfterRefusal', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
+    { name: 'lapsed', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     {
       name: 'roles',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
@@ -5840,6 +6005,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Announced
     | Inherited
     | ResetUnproven
+    | RunInherited
     | Finished
     | FencingOver
     | RebootBegan
@@ -5859,6 +6025,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | RequestAnswered
     | ClockRead
     | Clock
+    | LeasesLapsed
+    | ActivationsWithdrawn
     | ActiveSinceBoot
     | PlanDelayed
     | PlanArrived
@@ -5885,6 +6053,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | SubmitRequest
     | ReadClock
     | ActivationRefused
+    | WithdrawActivations
     | ConfirmationDecided
     | TicketHeldBack
     | PlansDiffer
@@ -5934,6 +6103,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AnnouncedShape,
     InheritedShape,
     ResetUnprovenShape,
+    RunInheritedShape,
     FinishedShape,
     FencingOverShape,
     RebootBeganShape,
@@ -5953,6 +6123,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     RequestAnsweredShape,
     ClockReadShape,
     ClockShape,
+    LeasesLapsedShape,
+    ActivationsWithdrawnShape,
     ActiveSinceBootShape,
     PlanDelayedShape,
     PlanArrivedShape,
@@ -5982,6 +6154,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     SubmitRequestShape,
     ReadClockShape,
     ActivationRefusedShape,
+    WithdrawActivationsShape,
     ConfirmationDecidedShape,
     TicketHeldBackShape,
     PlansDifferShape,

@@ -28,6 +28,7 @@ import {
   type AgentResult,
   AgentResultShape,
   type Instance,
+  InstanceShape,
   type Job,
   JobShape,
   type NodeHistory,
@@ -358,8 +359,31 @@ export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg
  */
 export type RunAgent = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: RecoveryHint | null }
 
+/**
+ * From the runtime: nothing delays the agent of this start or promotion any longer. It begins only with the answer `BeginCall`.
+ */
+export type CallDue = Rec & { readonly kind: 'CallDue'; readonly job: Job }
+
+export type BeginCall = Rec & { readonly kind: 'BeginCall'; readonly job: Job }
+
+/** To the runtime: that agent must not begin, and its call has no result. */
+export type DropCall = Rec & { readonly kind: 'DropCall'; readonly job: Job }
+
 /** The result of `RunAgent`. */
 export type AgentExited = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: AgentResult }
+
+/**
+ * An action that an earlier daemon began has ended, with this exit code or without any. It precedes the results of its instance.
+ */
+export type OrphanEnded = Rec & {
+  readonly kind: 'OrphanEnded'
+  readonly instance: Instance
+  readonly task: string
+  readonly exitCode: number | null
+}
+
+/** To the runtime: the record of that action is no longer needed. */
+export type ForgetOrphan = Rec & { readonly kind: 'ForgetOrphan'; readonly instance: Instance }
 
 /** Comes before the `AgentExited` of a stop whose agent asks for settling stops. */
 export type SettlingRequested = Rec & { readonly kind: 'Settles'; readonly job: Job }
@@ -374,6 +398,11 @@ export type Inherited = Rec & {
   readonly probes: SortedMap<Job, boolean>
   readonly sameBoot: boolean
 }
+
+/**
+ * To the controller, while it has no CIB: run this operation of such a resource (see `cluster/inheritance/without-cib`).
+ */
+export type RunInherited = Rec & { readonly kind: 'RunInherited'; readonly job: Job }
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
@@ -524,6 +553,15 @@ export type Planned = Rec & {
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
+
+/** To the executor: drop the starts and promotions of these instances whose agents have not begun. */
+export type WithdrawActivations = Rec & {
+  readonly kind: 'WithdrawActivations'
+  readonly instances: SortedSet<Instance>
+}
+
+/** From the executor: these operations will have no result. */
+export type ActivationsWithdrawn = Rec & { readonly kind: 'ActivationsWithdrawn'; readonly jobs: SortedSet<Job> }
 
 /** From the executor: the result of an operation. */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: AgentResult }
@@ -1061,12 +1099,51 @@ export const RunAgentShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } }],
 }
 
+export const CallDueShape: RecordShape = {
+  kind: 'record',
+  name: 'CallDue',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const BeginCallShape: RecordShape = {
+  kind: 'record',
+  name: 'BeginCall',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const DropCallShape: RecordShape = {
+  kind: 'record',
+  name: 'DropCall',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
 export const AgentExitedShape: RecordShape = {
   kind: 'record',
   name: 'Ended',
   source: 'AgentExited',
   tag: true,
   fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
+}
+
+export const OrphanEndedShape: RecordShape = {
+  kind: 'record',
+  name: 'OrphanEnded',
+  tag: true,
+  fields: [
+    { name: 'instance', shape: InstanceShape },
+    { name: 'task', shape: { kind: 'text' } },
+    { name: 'exitCode', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const ForgetOrphanShape: RecordShape = {
+  kind: 'record',
+  name: 'ForgetOrphan',
+  tag: true,
+  fields: [{ name: 'instance', shape: InstanceShape }],
 }
 
 export const SettlingRequestedShape: RecordShape = {
@@ -1085,6 +1162,13 @@ export const InheritedShape: RecordShape = {
     { name: 'probes', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } } },
     { name: 'sameBoot', shape: { kind: 'bool' } },
   ],
+}
+
+export const RunInheritedShape: RecordShape = {
+  kind: 'record',
+  name: 'RunInherited',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
 }
 
 export const CompareParametersShape: RecordShape = {
@@ -1309,6 +1393,20 @@ export const CancelRecurringShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }],
 }
 
+export const WithdrawActivationsShape: RecordShape = {
+  kind: 'record',
+  name: 'WithdrawActivations',
+  tag: true,
+  fields: [{ name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+}
+
+export const ActivationsWithdrawnShape: RecordShape = {
+  kind: 'record',
+  name: 'ActivationsWithdrawn',
+  tag: true,
+  fields: [{ name: 'jobs', shape: { kind: 'set', of: JobShape } }],
+}
+
 export const FinishedShape: RecordShape = {
   kind: 'record',
   name: 'Finished',
@@ -1451,7 +1549,7 @@ export function isPerishable(order: ClusterRequest): boolean {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '418:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '433:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1491,8 +1589,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '438:44'), valueAt(written, n, '438:64')),
-          '438:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '453:44'), valueAt(written, n, '453:64')),
+          '453:5',
         ),
       }),
     })

@@ -8,11 +8,15 @@
 /// started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
 
 use satellite/satellite: Attached, Detached
-use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, booleanValue
+use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive,
+  booleanValue, ActivationsWithdrawn, WithdrawActivations
+use policy/ocf: statusPending
+use cluster/agent-order: isWithdrawable
 use cluster/executor: HintSupplied, PromisesChanged, SettlingOrdered
 use cluster/outcomes: Job, NodeHistory, emptyHistory, withPendingOperation, withAgentResult, withFailuresCleared,
-  withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark, withoutMonitor
-use cluster/cleanup: afterCleanup
+  withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark, withoutMonitor,
+  withoutPendingOperation
+use cluster/cleanup: afterCleanup, instanceOf
 use cluster/peers: activeIn
 use cluster/remote-messages: RemoteSession, RemoteReport, RequestState, RemoteCommand, SendReport, RestartsPromised,
   SettleStop
@@ -24,6 +28,9 @@ signal ShutDownSatellite as "Resign"
 signal RemoteStarted
 /// To the runtime, before `Execute`: the agent's parameters for an operation.
 signal ParametersSupplied as "Supplied"(job: Job, call: text)
+
+/// To itself, so that the report follows the withdrawals.
+signal StateDue
 
 fn isLater(one: RemoteSession, other: RemoteSession?): bool = match other {
   Some(o) => if one.ring == o.ring then one.serial > o.serial else one.ring.seq > o.ring.seq
@@ -78,10 +85,12 @@ machine RemoteExecutor {
     // loses its state.
     session := None
     sessionValid := false
+    endCommands()
   }
   on Detached {
     currentParent := None
     sessionValid := false
+    endCommands()
   }
 
   on RequestState(session: next, defined) from peer in Working {
@@ -93,7 +102,22 @@ machine RemoteExecutor {
     own := withOutdatedParameters(own, changed)
     definitions := defined
     if promisedStops != {} { send RestartsPromised(session: next, stops: promisedStops) to peer }
-    sendReport(WholeState(own))
+    endCommands()
+    emit StateDue
+  }
+  on StateDue { sendReport(WholeState(own)) }
+
+  /// A start or promotion may begin only in the session that has ordered it, since the satellite knows of neither quorum nor tickets.
+  routine endCommands() {
+    let instances = {
+      instanceOf(h)
+      for h in own.histories
+      where exists o in h.entries: o.status == statusPending and isWithdrawable(o.task)
+    }
+    if instances != {} { emit WithdrawActivations(instances) }
+  }
+  on ActivationsWithdrawn(jobs) {
+    for job in jobs { own := withoutPendingOperation(own, job) }
   }
 
   /// Sends a report to the parent, if there is a valid session.

@@ -89,6 +89,10 @@ export function createEventLogger(
     // Operations are logged when they end.
     ...[
       tags.RunAgent,
+      'BeginCall',
+      'DropCall',
+      'StoppingWithoutCib',
+      'ForgetOrphan',
       tags.CallFenceAgent,
       tags.QueryTopology,
       'Deferred',

@@ -1,7 +1,15 @@
 import { foundActive, repeatsAsRecorded } from '../../../gen/cluster/agent-calls.ts'
-import { isUrgent } from '../../../gen/cluster/agent-order.ts'
-import type { CompareParameters, Execute, Planned, RunAgent } from '../../../gen/cluster/messages.ts'
-import { cancelsMonitors, failed, isAdoptingProbe, type Job } from '../../../gen/cluster/outcomes.ts'
+import { isUrgent, isWithdrawable } from '../../../gen/cluster/agent-order.ts'
+import type {
+  BeginCall,
+  CompareParameters,
+  DropCall,
+  Execute,
+  ForgetOrphan,
+  Planned,
+  RunAgent,
+} from '../../../gen/cluster/messages.ts'
+import { cancelsMonitors, failed, isAdoptingProbe, isProbe, type Job } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
@@ -16,6 +24,7 @@ import type { Inheritance } from './inherited.ts'
 import { degradedText, resultText, severityOfResult } from './log-texts.ts'
 import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
+import { orphanReports } from './orphans.ts'
 import { createThrottle } from './throttle.ts'
 
 interface Jobs extends Listener {
@@ -53,6 +62,7 @@ export function jobRunner(
   inherited: Inheritance | undefined,
 ): Jobs {
   const throttle = createThrottle(executor.run, system.clock, system.cores)
+  const orphans = orphanReports({ executor, sendSignal, log })
   const metadataOf = agentMetadata(executor)
   /** Recurring monitors whose last result was degraded. Only changes of that state are logged. */
   const degraded = new Set<string>()
@@ -60,6 +70,9 @@ export function jobRunner(
   const failing = new Map<string, Map<number, number>>()
   /** Probes outside any transition: of resources that the previous daemon left active, after a cleanup, or for a migration. */
   const unplanned = new Set<string>()
+
+  /** By job: passes the executor's decision to a start or promotion that has not begun. */
+  const undecided = new Map<string, (begins: boolean) => void>()
 
   async function compare({ job }: CompareParameters): Promise<void> {
     const drift = calls.driftOf(job)
@@ -117,12 +130,44 @@ export function jobRunner(
     report(job, operation, ended)
   }
 
+  /** The agent begins only with the executor's consent. A call that the executor drops has no result. */
+  async function runWithdrawable({ job, notice }: RunAgent): Promise<void> {
+    const { operation, delay } = calls.callOf(job, notice)
+    let isDropped = false
+    const decided = new Promise<boolean>(resolve =>
+      undecided.set(key(job), begins => {
+        isDropped = !begins
+        if (begins) inherited?.note(job, operation)
+        resolve(begins)
+      }),
+    )
+    function mayBegin(): Promise<boolean> {
+      // After a stall, the timer of a lease may be overdue. It fires before a new one.
+      system.clock.after(1, () => isDropped || sendSignal(rec({ kind: 'CallDue', job })))
+      return decided
+    }
+    const ended = await throttle.run({ ...operation, mayBegin }, delay)
+    if (isDropped) return
+    undecided.delete(key(job))
+    report(job, operation, ended)
+  }
+
+  function drop({ job }: DropCall): void {
+    undecided.get(key(job))?.(false)
+    undecided.delete(key(job))
+    throttle.cancel(instanceOf(job), job.task)
+    tryToReport(log, () => log('resource', `${job.task} of ${job.name} is withdrawn before its agent has begun`))
+  }
+
   /** Records and logs the result of an agent call, and passes it to the executor. */
   function report(job: Job, operation: Operation, ended: ActionResult): void {
     const { resource, interval } = operation
     const { status, code } = ended
-    calls.ended(operation, ended)
-    inherited?.note(job, operation, ended)
+    // The stop that follows a failed orphan needs the recorded parameters, even if the probe has found nothing.
+    const isInDoubt = isProbe(job) && code === codes.notRunning && orphans.hasFailed(resource)
+    const recorded = isInDoubt ? { ...ended, code: codes.generic } : ended
+    calls.ended(operation, recorded)
+    inherited?.note(job, operation, recorded)
     const monitor = `${resource} ${interval}`
     tryToReport(log, () => logResult(job, ended))
     if (interval > 0 && foundActive(status, code) && degraded.has(monitor) !== (undegraded(code) !== code)) {
@@ -143,8 +188,14 @@ export function jobRunner(
       if (action < 0 && job.task === 'monitor') unplanned.add(key(job))
       if (isUrgent(job.task)) throttle.expedite(instanceOf(job))
     },
-    [tags.RunAgent]: signal =>
-      void ((signal as RunAgent).job.task === 'asyncmon' ? reportFailure : run)(signal as RunAgent),
+    [tags.RunAgent]: signal => {
+      const { task } = (signal as RunAgent).job
+      orphans.begin()
+      void (task === 'asyncmon' ? reportFailure : isWithdrawable(task) ? runWithdrawable : run)(signal as RunAgent)
+    },
+    BeginCall: signal => undecided.get(key((signal as BeginCall).job))?.(true),
+    ForgetOrphan: signal => orphans.forget((signal as ForgetOrphan).instance),
+    DropCall: signal => drop(signal as DropCall),
     CompareParameters: signal => void compare(signal as CompareParameters),
   }
   return { handlerFor: kind => signalHandlers[kind], close: throttle.close }

@@ -100,7 +100,9 @@ function hasHealthyQuorum(world: World, machine: Machine): boolean {
   if (machines.some(one => hadFault(world, one, unsettling, 0))) return false
   const healthy = membersOf(machine).filter(one => isHealthy(world, one) && connected(world, machine, one))
   const { twoNode, device } = currentConf.quorum
-  const deviceVotes = device !== undefined && !hadFault(world, machine, ['device-unreachable'], 0)
+  // A device casts its vote only some time after the first ring.
+  const isCast = (replicatorAt(machine)?.ringVotes?.total ?? 0) > membersOf(machine).length
+  const deviceVotes = device !== undefined && isCast && !hadFault(world, machine, ['device-unreachable'], 0)
   return 2 * healthy.length + Number(twoNode === true || deviceVotes) > machines.length
 }
 

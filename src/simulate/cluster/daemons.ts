@@ -3,7 +3,7 @@ import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { configureNode, machineConfigs } from '../../runtime/control/configure.ts'
+import { configureNode, executorConfig, machineConfigs } from '../../runtime/control/configure.ts'
 import type { Daemon, DaemonOptions } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { combineListeners } from '../../runtime/groups/listeners.ts'
@@ -22,7 +22,7 @@ import { controllerMachines, controllerParentMachines } from '../../spec-loader/
 import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
-import { hasDelayedPlan, mustAbandonPlans, plannerOf } from './delays.ts'
+import { hasDelayedPlan, mustAbandonPlans, plannerOf, slowCostCheck } from './delays.ts'
 import { withSeededKey } from './foreign-state.ts'
 import { withPlanErrors } from './plan-errors.ts'
 import { fileAt, registryHosts, registryPeers } from './registry-files.ts'
@@ -209,6 +209,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
           takesProposals: world.setup.proposals === true,
           ...(!world.setup.booth && { window: 3 }),
         },
+        Executor: executorConfig,
         Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
       }),
     )
@@ -221,7 +222,8 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const planner = plannerOf(world, process, system.clock)
     const [node, members] = [nodeFor(site.currentConf), membersIn(site.currentConf)]
-    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, planner, node, members })
+    const checkCost = slowCostCheck(world, process, system.clock)
+    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, planner, checkCost, node, members })
   }
 }
 

@@ -1,0 +1,190 @@
+/// Starts and promotions that wait between the gate and their agent, while quorum or a lease ends (`cluster/controller/withdrawals`).
+
+use totem/clock: ClockStepped
+use votequorum/messages: QuorumChanged
+use cluster/agent-order: isWithdrawable
+use cluster/controller: Controller
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: LeaseExpired, Leases
+use cluster/messages: AgentExited, ApplyRequest, BeginCall, CallDue, DropCall, RunAgent
+use cluster/outcomes: AgentResult, Job
+use cluster/replication: Replicator
+use cluster/stacks: ControllerWords
+use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskMonitor, taskPromote, taskStop
+use cluster/models/abstract-ring: Gone, Revote, RoomPort, Rooms
+use cluster/models/cibs: frozen, promotable, sized, ticketed
+use cluster/models/remote-world: Adopter, Outpost, withSatellite
+use cluster/remote-executor: RemoteExecutor
+use cluster/remote-nodes: RemoteNodes
+use cluster/models/editor: Editor, PromptDisk
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
+
+/// The wall clock of a node jumps ahead.
+signal StepClock
+
+/// The agent of one resource. Its starts and promotions wait for any time, and every call ends as soon as it has begun.
+machine DelayedAgent {
+  state {
+    delayed: Job? = None
+    found: int = exitNotRunning
+    wasDropped: bool = false
+  }
+  timer delay = 1s
+
+  on RunAgent(job) {
+    if isWithdrawable(job.task) {
+      delayed := Some(job)
+      arm delay
+    } else {
+      perform(job)
+    }
+  }
+  on delay {
+    when delayed is Some(job) else "no call waits"
+    delayed := None
+    emit CallDue(job)
+  }
+  on StepClock { emit ClockStepped }
+  on BeginCall(job) { perform(job) }
+  on DropCall {
+    delayed := None
+    wasDropped := true
+    cancel delay
+  }
+  routine perform(job: Job) {
+    if job.task != taskMonitor {
+      found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk
+    }
+    let code = if job.task == taskMonitor then found else exitOk
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
+  }
+}
+
+monitor BeginsWithQuorum {
+  state {
+    quorate: set<Node> = {}
+  }
+  on QuorumChanged(quorate: now) at node {
+    quorate := if now then quorate + { node } else quorate - { node }
+  }
+  on BeginCall at node { assert beginsWithQuorum: node in quorate }
+}
+
+/// No call begins between the end of a lease on its node, or a step of that node's clock, and the next grant.
+monitor BeginsWithLease {
+  state {
+    entitled: set<Node> = {}
+  }
+  on ApplyRequest(order) at node {
+    if order is LeaseTicket(_, _, _) { entitled := entitled + { node } }
+    if order is SetTicket(_, false, _) { entitled := entitled - { node } }
+  }
+  on LeaseExpired at node { entitled := entitled - { node } }
+  on ClockStepped at node { entitled := entitled - { node } }
+  on BeginCall at node { assert beginsWithLease: node in entitled }
+}
+
+stack Delaying = RoomPort, ControllerWords, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
+  Controller, Executor, DelayedAgent, Console
+
+model WithdrawalRules {
+  nodes members: 1 of Delaying {
+    RoomPort { room: 2, quorum: 1, all: 1, general: true },
+    Controller { initial: sized(1), comparesPlans: false },
+    Executor { callsWait: true },
+    Replicator { comparesDigests: false }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 1
+  }
+  fair weak deliver
+  fair strong timers
+  always nothingFails: forall n in members: n.Controller.own.failures == []
+  always eventually settles: forall n in members: n.idle
+}
+
+model WaitingStartLosesQuorum of WithdrawalRules {
+  nodes members { Controller { initial: promotable(sized(1), false) } }
+  world {
+    operator Revote at members <= 2
+  }
+  monitors BeginsWithQuorum
+  always eventually resumes: 1.Controller.quorate implies 1.found == exitPromoted
+  sometimes withdrawn: 1.wasDropped
+  expect holds, distinct 451
+}
+
+/// `no-quorum-policy=freeze` lets a partition go on with the resources that it has.
+model WaitingStartIsFrozen of WithdrawalRules {
+  nodes members { Controller { initial: frozen(sized(1)) } }
+  world {
+    operator Revote at members <= 1
+  }
+  always notWithdrawn: not 1.wasDropped
+  expect holds, distinct 61
+}
+
+model WaitingStartLosesLease of WithdrawalRules {
+  nodes members { Controller { initial: ticketed(sized(1), "stop") } }
+  world {
+    operator Command(wish in { Lease, Revoke }) at members <= 2
+    operator StepClock at members <= 1
+  }
+  monitors BeginsWithLease
+  sometimes withdrawn: 1.wasDropped
+  sometimes startsLater: 1.wasDropped and 1.found == exitOk
+  expect holds, distinct 6_136
+}
+
+/// One member of a pair learns of the loss before the other, and both still agree on what is in flight.
+model WaitingStartInPair of WithdrawalRules {
+  nodes members: 2 { RoomPort { room: 3, all: 2 }, Controller { initial: ticketed(sized(2), "stop") } }
+  world {
+    operator Command(wish in { Lease }) at { 2 } <= 1
+    operator Revote at { 1 } <= 1
+  }
+  monitors BeginsWithQuorum, BeginsWithLease
+  sometimes withdrawn: 1.wasDropped
+  expect holds, distinct 51_280
+}
+
+/// The same as `BeginsWithLease` for a satellite, which learns of the end from its parent. Its models therefore fire no timer early.
+monitor BeginsWithParentsLease {
+  state {
+    isEntitled: bool = false
+  }
+  on ApplyRequest(order) at node { isEntitled := order is LeaseTicket(_, _, _) }
+  on LeaseExpired at node { isEntitled := false }
+  on ClockStepped at node { isEntitled := false }
+  on BeginCall at node { assert beginsWithLease: isEntitled }
+}
+
+stack SteppingParent = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
+  RemoteNodes, Controller, Executor, DelayedAgent, Console
+stack DelayingOutpost = Outpost, RemoteExecutor, Executor, DelayedAgent
+
+model WaitingStartOnSatellite {
+  nodes satellite: 1 of DelayingOutpost { Outpost { room: 2, members: members }, Executor { callsWait: true } }
+  nodes room: 1 of Rooms { outside: satellite }
+  nodes members: 1 of SteppingParent {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(withSatellite(1), "stop"), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Command(wish in { Lease, Revoke }) at members <= 2
+    operator StepClock at members <= 1
+  }
+  monitors BeginsWithParentsLease
+  fair weak deliver, timers
+  always nothingFails: 1.RemoteExecutor.own.failures == []
+  always eventually settles: forall m in members: m.Controller.idle
+  sometimes withdrawn: 1.wasDropped
+  expect holds, distinct 97_071
+}
