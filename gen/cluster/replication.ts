@@ -438,6 +438,7 @@ const Revised$ = maker<Revised>('kind', 'revision', 'parent')
 const SaveCommitState$ = maker<SaveCommitState>('kind', 'commit')
 const UncommittedInUse$ = maker<ControllerMessage>('kind', 'ring')
 const CommitOffer$ = maker<ControllerMessage>('kind', 'ring', 'commit')
+const MayAct$ = maker<Authority>('kind')
 const RevisionStored$ = maker<ControllerMessage>('kind', 'ring', 'revision')
 const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
 const Uncommitted$ = maker<Uncommitted>('request', 'revision')
@@ -451,7 +452,6 @@ const HeirsChanged$ = maker<HeirsChanged>('kind', 'heirs', 'revision')
 const Claim$ = maker<Claim>('hasState', 'isWitness', 'heirs', 'tally')
 const Claimed$ = maker<ControllerMessage>('kind', 'ring', 'claim')
 const Partition$ = maker<Partition>('members', 'nodes', 'ignoresQuorum', 'isFounding', 'claims')
-const MayAct$ = maker<Authority>('kind')
 const AuthorityChanged$ = maker<AuthorityChanged>('kind', 'ring', 'mayAct')
 const RenewRing$ = maker<RenewRing>('kind')
 const Stored$ = maker<Stored>('current', 'discarded')
@@ -1881,8 +1881,8 @@ function adoptCommitState(x: ReplicatorWork): void {
   if (x.asked(61, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:112:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:113:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:113:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:114:17'),
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
@@ -1902,9 +1902,14 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
+  const mayIgnore = state.hasChosen && knowsAuthority(state.protocol) && ignores(x)
   if (x.asked(
     63,
-    state.hasChosen && state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x) && knowsAuthority(state.protocol)),
+    state.hasChosen &&
+      same(
+        authorityOf(state.hasQuorum, mayIgnore, state.ringVerdict, state.ringVerdict.absentHeirs),
+        MayAct$({ kind: 'MayAct' }),
+      ),
   )) {
     const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored }))
@@ -2221,6 +2226,7 @@ function resumeRequests(x: ReplicatorWork): void {
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
     )
   }
+  recordUse(x)
   storeCorrection(x)
   reportRevision(x)
   recountDisks(x)
@@ -2231,7 +2237,7 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '347:52').order, base: 0 }),
+    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '348:52').order, base: 0 }),
   }))
 }
 
@@ -2240,7 +2246,7 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   const { self, state } = x
   if (x.asked(122, order.kind === 'Revise' && hasRivals(x))) {
     if (x.asked(123, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(124, put(state.pending, id, alter(valueAt(state.pending, id, '354:49'), { held: true })))
+      state.pending = x.wrote(124, put(state.pending, id, alter(valueAt(state.pending, id, '355:49'), { held: true })))
     }
     return
   }
@@ -2275,23 +2281,23 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   if (!x.asked(129, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     130,
-    put(state.pending, id, alter(valueAt(state.pending, id, '367:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
     131,
-    put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { needsDisks: mustBeStored(x, order) })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '369:5'), { needsDisks: mustBeStored(x, order) })),
   )
   if (x.asked(132, order.kind === 'Revise')) {
     state.pending = x.wrote(
       133,
-      put(state.pending, id, alter(valueAt(state.pending, id, '369:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '370:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     134,
-    put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { refused: !accepted })),
   )
-  if (x.asked(135, !accepted && !valueAt(state.pending, id, '373:29').repeated)) {
+  if (x.asked(135, !accepted && !valueAt(state.pending, id, '374:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -2326,7 +2332,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '401:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '402:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2352,14 +2358,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(143, valueAt(state.pending, id, '423:10').waiting !== null)) return
+  if (!x.asked(143, valueAt(state.pending, id, '424:10').waiting !== null)) return
   state.pending = x.wrote(
     144,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '424:5'), {
-        waiting: without(valueAt(state.pending, id, '424:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '425:5'), {
+        waiting: without(valueAt(state.pending, id, '425:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2368,7 +2374,7 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '428:15')
+  const one = valueAt(state.pending, id, '429:15')
   if (x.asked(
     145,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
@@ -2380,19 +2386,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '436:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '437:32').refused
   if (x.asked(146, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '438:11').revision
+  const made = valueAt(state.pending, id, '439:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(147, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '441:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '441:61').storedBy)
+          unstored: valueAt(state.pending, id, '442:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '442:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2600,12 +2606,12 @@ function ownCommitState(x: ReplicatorReading): CommitState {
  */
 function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holder: NodeId): boolean {
   return other.restored &&
-    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:86:33').revision) &&
+    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:87:33').revision) &&
     (!has(state.inUse, holder) ||
       undoesUsedChange(
         state.protocol,
         other,
-        valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:87:69'),
+        valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:88:69'),
       ))
 }
 
@@ -2638,8 +2644,8 @@ function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:101:21'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:102:45'))
+    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:102:21'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:103:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2747,7 +2753,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '449:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '450:55') })
 }
 
 /**
@@ -2825,34 +2831,34 @@ const sitesOfReplicator: readonly Site[] = [
   /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 268, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
   /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 283, column: 8, text: 'now != given' },
   /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 303, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 75, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 106, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 109, column: 8, text: 'holders == []' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 117, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 8, text: 'hasChosen and ringVerdict.hasNewest and (hasQuorum or ignores() and knowsAuthority(protocol))' },
-  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 137, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 138, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 140, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'replicas == { self }' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 155, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 156, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 15, text: 'order is Revise(_)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 166, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 178, column: 10, text: 'not older(stored, one.revision)' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 180, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 57, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 58, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 76, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 107, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 110, column: 8, text: 'holders == []' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 118, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 128, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
+  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 139, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 140, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 142, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 8, text: 'replicas == { self }' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 157, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 158, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'order is Revise(_)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 162, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 168, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 176, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 176, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 180, column: 10, text: 'not older(stored, one.revision)' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 182, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
@@ -2898,35 +2904,35 @@ const sitesOfReplicator: readonly Site[] = [
   /* 119 */ { kind: 'assign', file, line: 315, column: 7, text: 'pending[id].held := false', field: 'pending' },
   /* 120 */ { kind: 'when', file, line: 318, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
   /* 121 */ { kind: 'if', file, line: 320, column: 8, text: 'revision().ring.seq == 0' },
-  /* 122 */ { kind: 'if', file, line: 353, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 123 */ { kind: 'if', file, line: 354, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 124 */ { kind: 'assign', file, line: 354, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 125 */ { kind: 'where', file, line: 360, column: 26, text: 'allowed' },
-  /* 126 */ { kind: 'where', file, line: 362, column: 38, text: 'not granted' },
-  /* 127 */ { kind: 'if', file, line: 363, column: 15, text: 'allowed' },
-  /* 128 */ { kind: 'if', file, line: 365, column: 8, text: 'allowed' },
-  /* 129 */ { kind: 'when', file, line: 366, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 130 */ { kind: 'assign', file, line: 367, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 131 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 132 */ { kind: 'if', file, line: 369, column: 8, text: 'order is Revise(_)' },
-  /* 133 */ { kind: 'assign', file, line: 369, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 134 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 135 */ { kind: 'if', file, line: 373, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 136 */ { kind: 'if', file, line: 377, column: 8, text: 'not allowed' },
-  /* 137 */ { kind: 'if', file, line: 383, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 138 */ { kind: 'if', file, line: 388, column: 8, text: 'results == []' },
-  /* 139 */ { kind: 'if', file, line: 392, column: 8, text: 'edit.content == Unchanged' },
-  /* 140 */ { kind: 'if', file, line: 395, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 141 */ { kind: 'if', file, line: 398, column: 8, text: 'edit.resolves' },
-  /* 142 */ { kind: 'when', file, line: 415, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 143 */ { kind: 'when', file, line: 423, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 144 */ { kind: 'assign', file, line: 424, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 145 */ { kind: 'if', file, line: 429, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 146 */ { kind: 'if', file, line: 437, column: 8, text: 'decided and not done' },
-  /* 147 */ { kind: 'where', file, line: 439, column: 24, text: 'done and made.epoch > 0' },
-  /* 148 */ { kind: 'assign', file, line: 445, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 149 */ { kind: 'assign', file, line: 460, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 150 */ { kind: 'assign', file, line: 461, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 122 */ { kind: 'if', file, line: 354, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 123 */ { kind: 'if', file, line: 355, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 124 */ { kind: 'assign', file, line: 355, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 125 */ { kind: 'where', file, line: 361, column: 26, text: 'allowed' },
+  /* 126 */ { kind: 'where', file, line: 363, column: 38, text: 'not granted' },
+  /* 127 */ { kind: 'if', file, line: 364, column: 15, text: 'allowed' },
+  /* 128 */ { kind: 'if', file, line: 366, column: 8, text: 'allowed' },
+  /* 129 */ { kind: 'when', file, line: 367, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 130 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 131 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 132 */ { kind: 'if', file, line: 370, column: 8, text: 'order is Revise(_)' },
+  /* 133 */ { kind: 'assign', file, line: 370, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 134 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 135 */ { kind: 'if', file, line: 374, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 136 */ { kind: 'if', file, line: 378, column: 8, text: 'not allowed' },
+  /* 137 */ { kind: 'if', file, line: 384, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 138 */ { kind: 'if', file, line: 389, column: 8, text: 'results == []' },
+  /* 139 */ { kind: 'if', file, line: 393, column: 8, text: 'edit.content == Unchanged' },
+  /* 140 */ { kind: 'if', file, line: 396, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 141 */ { kind: 'if', file, line: 399, column: 8, text: 'edit.resolves' },
+  /* 142 */ { kind: 'when', file, line: 416, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 143 */ { kind: 'when', file, line: 424, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 144 */ { kind: 'assign', file, line: 425, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 145 */ { kind: 'if', file, line: 430, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 146 */ { kind: 'if', file, line: 438, column: 8, text: 'decided and not done' },
+  /* 147 */ { kind: 'where', file, line: 440, column: 24, text: 'done and made.epoch > 0' },
+  /* 148 */ { kind: 'assign', file, line: 446, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 149 */ { kind: 'assign', file, line: 461, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 150 */ { kind: 'assign', file, line: 462, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 151 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
   /* 152 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
   /* 153 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
@@ -2948,8 +2954,8 @@ const sitesOfReplicator: readonly Site[] = [
   /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
   /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
   /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
   /* 174 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
   /* 175 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
   /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
@@ -3014,16 +3020,16 @@ const sitesOfReplicator: readonly Site[] = [
   /* 235 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
   /* 236 */ { kind: 'if', file, line: 307, column: 8, text: 'writable' },
   /* 237 */ { kind: 'assign', file, line: 307, column: 19, text: 'served := true', field: 'served' },
-  /* 238 */ { kind: 'when', file, line: 332, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 239 */ { kind: 'if', file, line: 333, column: 8, text: 'order == RequestShutdown' },
-  /* 240 */ { kind: 'assign', file, line: 334, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 241 */ { kind: 'assign', file, line: 335, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 242 */ { kind: 'if', file, line: 336, column: 10, text: 'wantsCib' },
-  /* 243 */ { kind: 'if', file, line: 338, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 244 */ { kind: 'assign', file, line: 343, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 245 */ { kind: 'if', file, line: 344, column: 8, text: 'phase == Accepting' },
-  /* 246 */ { kind: 'if', file, line: 344, column: 50, text: 'isPerishable(order)' },
-  /* 247 */ { kind: 'assign', file, line: 349, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 238 */ { kind: 'when', file, line: 333, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 239 */ { kind: 'if', file, line: 334, column: 8, text: 'order == RequestShutdown' },
+  /* 240 */ { kind: 'assign', file, line: 335, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 241 */ { kind: 'assign', file, line: 336, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 242 */ { kind: 'if', file, line: 337, column: 10, text: 'wantsCib' },
+  /* 243 */ { kind: 'if', file, line: 339, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 244 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 245 */ { kind: 'if', file, line: 345, column: 8, text: 'phase == Accepting' },
+  /* 246 */ { kind: 'if', file, line: 345, column: 50, text: 'isPerishable(order)' },
+  /* 247 */ { kind: 'assign', file, line: 350, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {

@@ -80,7 +80,7 @@ fn gatheredHeirs(p: Partition): set<Node>? =
 fn hasNewest(p: Partition): bool {
   let holders = p.members - { n for n, claim in p.claims where not claim.hasState }
   if not isDispensable(holders, p) { return true }
-  // Whatever else was acknowledged is lost with its last copy, so there is nobody to wait for.
+  // Whatever else was acknowledged is lost with its last copy, so no node is worth waiting for.
   let isComplete =
     p.nodes subset p.members and forall _, claim in p.claims: votesIn(claim.tally, p.members) >= claim.tally.listed
   // The others fence a witness before they act only if its side could be quorate.

@@ -136,6 +136,10 @@ monitor NoRevival {
   on ChangesOwed(now) at node { isOwed := now }
   on crash at node { latest := latest - { node } }
   on InForce(ring, revision) at node {
+    // After a crash, the numbers may continue below that of a ring which no disk has stored.
+    if node not in latest {
+      used := { seq: earlier for seq, earlier in used where seq <= ring.seq }
+    }
     for seq, earlier in used {
       let isKept = seq >= ring.seq or revision == earlier or revision.ring.seq >= seq
       assert neverRevived: not isOwed or isKept or older(revision, earlier) and get(latest, node) != Some(seq)

@@ -116,7 +116,7 @@ export interface ViewMessage {
 export interface Unsent {
   readonly event: 'unsent'
   readonly count: number
-  /** So many of them, the oldest, were under way when the ring ended. The side that continues may have delivered those. */
+  /** So many of them, the oldest, were in flight when the ring ended. The side that continues may have delivered those. */
   readonly doubtful?: number
 }
 

@@ -9,7 +9,7 @@ import { type TicketStop, TicketStopShape } from '../../cluster/ticket-stops.ts'
  * Resources outlive a damaged state folder, and another site may take over their ticket. A daemon without a CIB knows of no grant, so it
  * stops the resources of tickets that its records list, with or without quorum. First it waits briefly for members that have both.
  *
- * It probes these resources, and then runs the rounds of `cluster/ticket-stops`. It can fence no node, so it goes on after a failure.
+ * It probes these resources, and then runs the rounds of `cluster/ticket-stops`. It can fence no node, so it continues after a failure.
  * As soon as the ring has a CIB, the scheduler takes over. The cluster simulation checks this as `once`.
  */
 

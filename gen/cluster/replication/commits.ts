@@ -16,7 +16,7 @@ import { type CommitState, CommitStateShape, type Revision, RevisionShape, older
  *
  * Each member multicasts `RevisionStored` for a new revision. When enough disks have it, each member of a quorate ring stores it as
  * *committed*, and only then sends `RequestStored`. The disks that acknowledge a change thus show that it is committed. A revision that is
- * newer than every committed one is *abandoned* if a later quorate ring has used another, or may have done so. A new ring does not choose it.
+ * newer than every committed one is *abandoned* if a later ring with authority has used another, or may have done so. A new ring does not choose it.
  *
  * cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
  */

@@ -3,14 +3,14 @@
 
 use cluster/messages: FirstCib
 use cluster/replication/claims: HeirsChanged, HeirsFound
-use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
+use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, NoRevival, SoundPlans
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Overhear, Part, RoomPort, Rooms
+use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Overhear, Part, RoomPort, Rooms, Tear
 use cluster/models/cibs: bare, sized, withQuorumPolicy, withStuck
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/editor: Editor, PromptDisk
@@ -60,6 +60,18 @@ model SplitPairChanges of PairAuthority {
   }
   sometimes survivorChanges: Replace in 1.acknowledged and 1.heirs == { 1 } and 1.revision.ring.seq > 2
   sometimes waits: 2.up and not 2.Replicator.ringVerdict.hasNewest
+  expect holds, distinct 1
+}
+
+/// A change reaches only the node that then loses the race, and must not take effect when that node returns.
+model LoserKeepsChange of PairAuthority {
+  nodes members { RoomPort { lagging: true } }
+  world {
+    links stream, notice Gone, one order
+    operator Tear(alone in { 1, 2 }) at room <= 1
+    operator Command(wish in { Replace }) at members <= 1
+  }
+  monitors ActiveOnce, ChangesKept, NoRevival, FencedIsOff, SoundPlans
   expect holds, distinct 1
 }
 

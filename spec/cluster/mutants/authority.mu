@@ -2,7 +2,7 @@
 
 use cluster/controller: Controller
 use cluster/replication: Replicator
-use cluster/models/authority: EmptyFolderVotes, PairRestartsAlone, QuorumIgnored, RivalBesideAction,
+use cluster/models/authority: EmptyFolderVotes, LoserKeepsChange, PairRestartsAlone, QuorumIgnored, RivalBesideAction,
   SplitDuringShutdown, SplitPairChanges
 use cluster/models/life-cycle: ReplacedWhileDown
 
@@ -11,6 +11,12 @@ mutant AcknowledgesBesideRival of Replicator on SplitPairChanges {
   change `let isContested = isDispensable(p.members, p)` to `let isContested = false`
   change `ringVerdict.absentHeirs == {} or not areDispensable(stored)` to `true`
   caught by neverMissed
+}
+
+/// It counts its unconfirmed change as used, so that change wins when the node returns.
+mutant RivalUsesChange of Replicator on LoserKeepsChange {
+  change `mayIgnore, ringVerdict, ringVerdict.absentHeirs)` to `mayIgnore, ringVerdict, {})`
+  caught by neverRevived
 }
 
 /// A node that was fenced acts alone on its old CIB.

@@ -1,4 +1,4 @@
-/// A link fails while a message of a view is under way. `Views` and the filter are the real machines. The ring is a sequencer that lets
+/// A link fails while a message of a view is in flight. `Views` and the filter are the real machines. The ring is a sequencer that lets
 /// a partition go unnoticed for a while, and whose token confirms that all members have the messages so far.
 
 use totem/types: Ring, ViewId, SyncDone, Multicast, Deliver, Transitional, Regular, AwaitStability, MessagesStable

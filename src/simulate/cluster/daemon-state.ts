@@ -99,3 +99,9 @@ export function ticketAt({ machines }: Site): TicketStatus | undefined {
 export function hasGrant(machine: Machine): boolean {
   return clusterAt(machine)?.cib.tickets.get('shop') === false
 }
+
+/** Whether its ring may lack the newest CIB, or has rivals. */
+export function awaitsAuthority(machine: Machine): boolean {
+  const verdict = replicatorAt(machine)?.ringVerdict
+  return verdict !== undefined && (!verdict.hasNewest || (verdict.isContested && verdict.absentHeirs.size > 0))
+}

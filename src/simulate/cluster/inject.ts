@@ -1,3 +1,4 @@
+import { isWithdrawable } from '../../../gen/cluster/agent-order.ts'
 import type { Execute } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
@@ -32,13 +33,15 @@ export function whenDue(world: World, faults: readonly Fault[], begin: (fault: F
   }
   function fire(machine: Machine, kind: string, signal: Named): void {
     const { job } = signal as Partial<Execute>
-    const task = job?.task === 'monitor' && job.interval === 0 ? 'probe' : job?.task
+    // The agent of a start or promotion begins only with `BeginCall`.
+    const begins = job && isWithdrawable(job.task) === (kind === 'BeginCall')
+    const task = !begins ? undefined : job.task === 'monitor' && job.interval === 0 ? 'probe' : job.task
     for (const fault of armed)
       if ((fault.when === kind || fault.when === task) && fault.when && armed.delete(fault))
         clock.at(clock.now(), () => begin(aimed(world, fault, machine)))
   }
   observers.push({
-    handlerFor: ({ machine }, kind) => (kind in triggers ? signal => fire(machine, kind, signal) : undefined),
+    handlerFor: ({ machine }, kind) => (kind in triggers || kind === 'BeginCall' ? signal => fire(machine, kind, signal) : undefined),
   })
 }
 

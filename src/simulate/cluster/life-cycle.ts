@@ -28,7 +28,7 @@ export interface LifeCycle {
   readonly isBusy: () => boolean
 }
 
-/** It exceeds the startup wait, which each attempt begins anew. */
+/** It exceeds the startup wait, which each attempt begins again. */
 const retryMs = 30_000
 const reloadRetryMs = 5000
 
@@ -100,7 +100,7 @@ export function runLifeCycle(world: World): LifeCycle {
   /** Waits until no daemon expects resources on the machine, and then unplugs it. */
   function* awaitRelease(old: Machine): Procedure {
     const isRemembered = (by: Machine): boolean => replicatorAt(by)?.witnessed.get(old.nodeid)?.name === old.name
-    // Nobody switches an abandoned machine off before the cluster has decided to do without it.
+    // The operator does not switch an abandoned machine off before the cluster has decided to do without it.
     const isUndecided = (): boolean => old === abandoned && old.on && !site.machines.some(one => replicatorAt(one)?.established)
     yield* until(() => !old.processes.has('node') && !site.machines.some(isRemembered) && !isUndecided())
     setPower(world, old, false)

@@ -39,7 +39,7 @@ const faultActions: Readonly<Record<string, string>> = {
   'reload-agent': 'start',
 }
 
-/** The instances whose service goes on with the action of a dead agent, until a stop or a demotion begins. */
+/** The instances whose service continues the action of a dead agent, until a stop or a demotion begins. */
 const unattended = new WeakMap<Machine, Map<string, symbol>>()
 
 function completeLater(world: World, machine: Machine, resource: string, task: string): void {

@@ -3,7 +3,7 @@ import type { QuorumForwarded } from '../../../gen/satellite/satellite.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { watchers } from '../sim-monitors.ts'
-import { isQuorate } from './daemon-state.ts'
+import { awaitsAuthority, isQuorate } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
 import { whenRunning } from './system.ts'
 import { isRunning, type Machine, type Process, violate, type World } from './world.ts'
@@ -134,7 +134,8 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
   }
 
   function orphan(): string | undefined {
-    if (!world.sites[0]?.machines.some(one => isRunning(one, 'node') && isQuorate(one))) return undefined
+    // `recovers` checks that a partition does not wait for its authority without need.
+    if (!world.sites[0]?.machines.some(one => isRunning(one, 'node') && isQuorate(one) && !awaitsAuthority(one))) return undefined
     const found = satellites.find(
       one => isRunning(one, 'node') && !clients.get(one.processes.get('node') as Process)?.quorate,
     )

@@ -15,6 +15,7 @@ export const observedSignals: Readonly<Record<string, Fault['rule']>> = {
   CheckStored: 'savedFirst',
   Execute: 'agentInput',
   [tags.RunAgent]: 'agentCalled',
+  DropCall: 'agentCalled',
   [tags.CallFenceAgent]: 'agentCalled',
   WriteCib: 'ticketWritten',
   CpgDeliver: 'delivered',
@@ -40,7 +41,10 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   'exits, reloads and changes of peers or keys': [
     tags.ReadyToExit, 'MayExit', 'WritesDone', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
     'Incompatible', 'TurnedAway', 'RingExhausted', 'Departing', 'ReloadOrdered', 'KeyChangeOrdered', tags.PeersChanged,
-    'ContactsChanged', 'Leave', 'Release', 'Linked', 'Unlinked',
+    'ContactsChanged', 'Leave', 'Hold', 'Release', 'Linked', 'Unlinked', 'ConfigOutdated',
+  ],
+  'that a start or promotion has waited for its permission': [
+    'BeginCall',
   ],
   'the watchdog device': [
     'ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved',
@@ -54,7 +58,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   ],
   'the files beside the state': [
     'SaveCib', 'FirstCib', 'RemoteStarted', 'StateSetAside', 'Superseded', 'Discarded', 'Loaded', 'Reconfigured',
-    'ConfirmationDecided', 'ResetUnproven', 'StateMayBeOutdated', 'ActiveSinceBoot', 'HeirsChanged',
+    'ConfirmationDecided', 'ResetUnproven', 'StateMayBeOutdated', 'ActiveSinceBoot', 'HeirsChanged', 'ForgetOrphan', 'RunInherited',
   ],
   "a ticket's handler": [
     'RunHandler', 'KillHandler',
@@ -67,7 +71,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'HandGrantFound', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',
-    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound', 'Serving',
+    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound', 'Serving', 'StoppingWithoutCib',
   ],
 }
 

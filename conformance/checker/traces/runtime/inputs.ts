@@ -40,11 +40,13 @@ export const trustedSignals: Readonly<Record<string, readonly string[]>> = {
     'GrantTicket', 'RevokeTicket', 'ReleaseTicket', 'SetBid', 'SetAttribute', 'ForceMembers', 'PublishWanted', 'OfferArrived',
   ],
   'the translation of the CIB, whose parameters may be secret': ['SupplyCib', 'Prepared', 'ParametersCompared', 'CopyRead'],
+  'the heirs, stops and exit statuses that the previous daemon has recorded': ['HeirsFound', 'TicketStopsFound', 'OrphanEnded'],
+  'the config_version of corosync.conf': ['ConfigVersionRead'],
   'the members and satellites that a reload lists': ['SettingsReloaded', 'SatellitesReloaded'],
   "the settings that a floating member keeps in its site's CIB": ['TakeOver', 'AgreementStored'],
   'the free space of the disk, which only the traces of releases up to 0.7.0 have': ['SpaceChecked'],
   'the progress of work within the process': [
-    'TakeDeliveries', 'PlanDelayed', 'PlanArrived', tags.SettlingRequested, 'WatchdogArmed', 'CibRead', 'CopyWritten',
+    'TakeDeliveries', 'PlanDelayed', 'PlanArrived', tags.SettlingRequested, 'WatchdogArmed', 'CibRead', 'CopyWritten', 'CallDue',
   ],
 }
 
