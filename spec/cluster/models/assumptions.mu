@@ -53,7 +53,7 @@ model AssumptionsMet of ClusterGuarantees {
   }
   monitors ActiveOnce, FencedIsOff, NoFailedPlan
   always eventually recovers: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 424
+  expect holds, distinct 431
 }
 
 fn requiringQuorum(inout given: Cluster) {

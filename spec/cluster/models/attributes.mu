@@ -158,7 +158,7 @@ model ScoreFenced {
   always voided:
     forall n in strong:
       1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
-  expect holds, distinct 6_259
+  expect holds, distinct 5_974
 }
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.

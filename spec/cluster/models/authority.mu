@@ -60,7 +60,7 @@ model SplitPairChanges of PairAuthority {
   }
   sometimes survivorChanges: Replace in 1.acknowledged and 1.heirs == { 1 } and 1.revision.ring.seq > 2
   sometimes waits: 2.up and not 2.Replicator.ringVerdict.hasNewest
-  expect holds, distinct 1
+  expect holds, distinct 158_978
 }
 
 /// A change reaches only the node that then loses the race, and must not take effect when that node returns.
@@ -72,7 +72,7 @@ model LoserKeepsChange of PairAuthority {
     operator Command(wish in { Replace }) at members <= 1
   }
   monitors ActiveOnce, ChangesKept, NoRevival, FencedIsOff, SoundPlans
-  expect holds, distinct 1
+  expect holds, distinct 471
 }
 
 /// The daemons end one after the other, and each may come up alone.
@@ -84,7 +84,7 @@ model PairRestartsAlone of PairAuthority {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
   sometimes lastContinues: 1.up and 1.mayAct and 1.replicas == { 1 } and 1.ownCommitState.restored
-  expect holds, distinct 1
+  expect holds, distinct 19_856
 }
 
 /// The pair splits while a node shuts down, which the other may already have recorded.
@@ -96,7 +96,7 @@ model SplitDuringShutdown of PairAuthority {
     operator Overhear(alone in { 1 }) at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds, distinct 1
+  expect holds, distinct 2_003
 }
 
 /// Without quorum, either node may change the CIB.
@@ -111,7 +111,7 @@ model QuorumIgnored of SplitPairChanges {
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
   always outdatedIsIdle: forall n in members: n.up and not n.Controller.ringVerdict.hasNewest implies n.fencing == {}
-  expect holds, distinct 1
+  expect holds, distinct 560
 }
 
 /// Node 3 misses a change, and node 2 loses its disk. The two are quorate, and form one ring after another, before node 1 is back.
@@ -132,7 +132,7 @@ model EmptyFolderVotes of ClusterGuarantees {
       then 1.up and 2.up and 4.highest <= 5 and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
     else 2.up or not 1.up
   sometimes waits: 2.up and 2.replicas == { 2, 3 } and not 2.Replicator.ringVerdict.hasNewest
-  expect holds, distinct 1
+  expect holds, distinct 502
 }
 
 /// The agent of a pair's resource is in a start that never ends, when the other node is lost.
@@ -149,5 +149,5 @@ model RivalBesideAction of ClusterGuarantees {
     operator Kill at members <= 1
   }
   always eventually resolves: exists n in members: n.up and n.mayAct
-  expect holds, distinct 1
+  expect holds, distinct 97
 }

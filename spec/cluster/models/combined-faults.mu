@@ -66,7 +66,7 @@ model PairFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   assume within rings
-  expect holds, distinct 148_978
+  expect holds, distinct 148_840
 }
 
 /// A pair undergoes any three of them.
@@ -149,7 +149,7 @@ model PairWindow of PairFaults {
   always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
   sometimes defers: exists n in members: n.backlog != {}
   within rings: true
-  expect holds, distinct 11_943
+  expect holds, distinct 11_714
 }
 
 /// All daemons are killed while the resource keeps running, and restart in any order.
@@ -222,7 +222,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].nodeState != None
         and b.served
         and not b.released
-  expect holds, distinct 29_978
+  expect holds, distinct 17_843
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -283,7 +283,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 19_011
+  expect holds, distinct 18_468
 }
 
 /// The daemon of the promoted instance restarts while its node is in maintenance.
@@ -300,7 +300,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
     restarts
     operator Kill at { 2 } <= 1
   }
-  expect holds, distinct 537
+  expect holds, distinct 521
 }
 
 /// The resource is removed from the CIB while its daemon is down.
@@ -317,7 +317,7 @@ model PairOrphan of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 2 } <= 1
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
-  expect holds, distinct 11_115
+  expect holds, distinct 8_290
 }
 
 /// The resource is removed while a restarted daemon waits for its peer, before the first probe.

@@ -42,7 +42,7 @@ model CommittedOnOneDisk of AbandonedAtRestart {
   monitors ChangesKept, NoFailedPlan
   sometimes abandoned: true
   sometimes missed: Replace in 1.acknowledged and not 1.up and 3.writable and 3.revision.epoch == 0
-  expect holds, distinct 13_756
+  expect holds, distinct 14_512
 }
 
 /// One node of a pair has a change acknowledged while the ring splits, and the other is quorate without it.
@@ -59,5 +59,5 @@ model CommittedInPair of ClusterGuarantees {
   }
   always committedFirst:
     Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.ownCommitState.committed.epoch > 0
-  expect holds, distinct 64_206
+  expect holds, distinct 46_782
 }

@@ -133,7 +133,7 @@ model GroupDeletedOnPair of GroupDeleted {
   always samePlans:
     (forall n in members: n.up and n.Controller.phase == Acting) and 1.replica.place == 2.replica.place
       implies 1.replica == 2.replica
-  expect holds, distinct 33_179
+  expect holds, distinct 31_286
 }
 
 /// The group's node misses the change, and the other node restarts before it is back. Only the former then has a record.
@@ -145,7 +145,7 @@ model DeletionMissed of GroupDeletedOnPair {
   within inTurn:
     if 1.acknowledged == {} then 1.up and (1.wishes == [] or 1.Controller.members == { 1 } and not 2.up) else true
   within backLast: 1.acknowledged == {} or not 2.up or 1.up and 1.wishes == []
-  expect holds, distinct 138_027
+  expect holds, distinct 135_711
 }
 
 /// The file system gets another name. The probe by that name must not find what the stop by the old name then unmounts.

@@ -163,7 +163,7 @@ model DrbdPowerLoss of DrbdLinkCut {
     operator Unplug(node in { 1, 2 }) at room <= 1
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 78_277
+  expect holds, distinct 70_591
 }
 
 /// The ring is cut too, at any moment, and both nodes race to fence each other.
@@ -174,12 +174,12 @@ model DrbdSplitDuringBan of DrbdLinkCut {
     operator Command(wish in { Standby }) at 1 <= 0
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 1
+  expect holds, distinct 7_312
 }
 
 model DrbdImpatient of DrbdSplitDuringBan {
   nodes members { FencePeerHandler { impatient: true } }
-  expect holds, distinct 1
+  expect holds, distinct 7_523
 }
 
 model DrbdWithoutWaitForAll of DrbdPowerLoss {
@@ -193,5 +193,5 @@ model DrbdWithoutWaitForAll of DrbdPowerLoss {
     }
     operator LinkLost at members <= 0
   }
-  expect holds, distinct 1
+  expect holds, distinct 121_458
 }

@@ -20,7 +20,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 2_274
+  expect holds, distinct 2_307
 }
 
 /// The stop after a lost ticket does not wait for an unrelated action.
@@ -86,7 +86,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
   assume within inTurn
-  expect holds, distinct 33_572
+  expect holds, distinct 33_471
 }
 
 /// A grant is not restored from disk.
@@ -125,7 +125,7 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 87_732
+  expect holds, distinct 85_020
 }
 
 /// The only daemon of a site restarts while another node is absent. The stop for the ticket does not wait for the startup timeout.
@@ -181,5 +181,5 @@ model DeadManBesideLostNode of ClusterGuarantees {
     operator Unplug(node in { 1, 2 }) at room <= 1
   }
   leadsTo stops for n in members: n.up and n.Trials.promoted ~> not n.up or not n.Trials.promoted
-  expect holds, distinct 6_287
+  expect holds, distinct 6_292
 }

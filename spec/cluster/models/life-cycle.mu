@@ -360,7 +360,7 @@ model Overhauls of OldExports {
     3 in Machines.serving or 3.planned == None and 1.version == 0 and (1.up or not 2.up) and (2.up or not 3.up)
   sometimes refused: Machines.turnedAway
   sometimes admitted: Machines.running == { "z" }
-  expect holds, distinct 614
+  expect holds, distinct 700
 }
 
 /// All daemons end while node 3 has the resource, and its id is given to a new machine before they start again.
@@ -380,7 +380,7 @@ model ReplacedWhileDown of OldExports {
   }
   within fewRings: forall n in alive: n.highest <= 8
   sometimes refused: Machines.turnedAway and 1.version == 1 and 2.version == 1
-  expect holds, distinct 1
+  expect holds, distinct 474
 }
 
 /// With a dynamic nodelist, node 3 is removed, and its id is given to a new machine.
@@ -392,7 +392,7 @@ model ReusedId of Overhauls {
     operator ReloadFile(reuses in { true, false }) at { 1 } <= 2
   }
   sometimes removed: 3 not in 1.replica.cluster.hosts
-  expect holds, distinct 1_268
+  expect holds, distinct 1_360
 }
 
 /// Node 3 stops in maintenance mode, and is removed while its resource still runs.
@@ -459,7 +459,7 @@ model SuppliedWithoutNode of ForeignJoiner {
   }
   monitors Machines, Folders, Supplied, SoundPlans
   sometimes setAside: size(3.discarded) == 1
-  expect holds, distinct 282
+  expect holds, distinct 299
 }
 
 /// All nodes have got a new key during a shutdown, and keep their CIB.

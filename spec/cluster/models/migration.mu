@@ -347,7 +347,7 @@ model MigrationOfCloneProbed of MigrationOfClone {
     operator Kill at 1 <= 1
   }
   always undisturbed: true
-  expect holds, distinct 183_103
+  expect holds, distinct 127_326
 }
 
 /// The guest is deleted from the CIB and configured again, while its lost node has yet to be fenced. It stays in doubt meanwhile.

@@ -250,7 +250,7 @@ model PromotedAfterProbe of ClusterGuarantees {
   always hasPrimary:
     (forall n in members: n.up and n.idle) and 2.Trials.active implies 1.Trials.promoted or 2.Trials.promoted
   sometimes returns: 2.up and 2.Trials.promoted and 2.Trials.boot == 1
-  expect holds, distinct 15_997
+  expect holds, distinct 15_150
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.
@@ -278,7 +278,7 @@ model PairFencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 2
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 10_520
+  expect holds, distinct 10_398
 }
 
 stack Previewing = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,

@@ -16,19 +16,19 @@ model RemotePairSplits of RemoteRules {
   monitors ActiveOnce, OnSatellite, SoundPlans
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.up and m.Controller.members == { m.id } and m.Controller.idle and m.open
-  expect holds, distinct 10_611
+  expect holds, distinct 11_550
 }
 
 /// The same on a ring that decides as release 0.7.0 does, without the rule of authority.
 model RemotePairSplitsBefore of RemotePairSplits {
   nodes members { Replicator { protocol: 11 } }
-  expect holds
+  expect holds, distinct 10_611
 }
 
 /// The same with parents that serve the satellite only after they have fenced the other half.
 model RemotePairWaits of RemotePairSplits {
   nodes members { Adopter { awaitsAuthority: true } }
-  expect holds
+  expect holds, distinct 2_509
 }
 
 /// The satellite's parent is cut off from two other nodes, and could be quorate alone. The two have no authority until they have fenced it.
@@ -38,5 +38,5 @@ model RemoteRivalMinority of RemotePairWaits {
     operator Part(alone in { 3 }) at room <= 1
   }
   sometimes adopted: exists m in members: m.up and size(m.Controller.members) == 2 and m.Controller.idle and m.open
-  expect holds
+  expect holds, distinct 20_874
 }

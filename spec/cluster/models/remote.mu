@@ -188,5 +188,5 @@ model RemoteFormerParent of RemoteInFlight {
     operator Snap at satellite <= 0
     operator Part(alone in { 3 }) at room <= 1
   }
-  expect holds, distinct 56_940
+  expect holds, distinct 116_099
 }

@@ -50,7 +50,7 @@ model QuorumOfDisks of SickDiskRules {
     operator Kill at { 2, 3 } <= 1
   }
   sometimes withoutWriter: 1.verdict == Written and 2.up and 2.writable and 2.replicas == { 2, 3 }
-  expect holds, distinct 62_627
+  expect holds, distinct 61_715
 }
 
 /// The second disk of a pair hangs, and its node reports that at any time.
@@ -119,7 +119,7 @@ model UsedChangeUndone of SickDiskRules {
     operator Kill at { 2 } <= 1
   }
   monitors NoRevival
-  expect holds, distinct 1
+  expect holds, distinct 1_824
 }
 
 /// The same with three nodes and three changes, of which each restart finds any number.
@@ -132,5 +132,5 @@ model UsedChangesUndone of SickDiskRules {
     operator Kill at { 2, 3 } <= 1
   }
   monitors NoRevival
-  expect holds, distinct 1
+  expect holds, distinct 87_245
 }

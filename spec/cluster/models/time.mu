@@ -138,7 +138,7 @@ model BanExpiresUnderFaults of BanExpires {
     operator Elapse at members <= 2
     operator Kill at { 1 } <= 1
   }
-  expect holds, distinct 683
+  expect holds, distinct 712
 }
 
 /// The node with the lowest id returns with a clock that is far behind. The time of the node that stayed still counts.
