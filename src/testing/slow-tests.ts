@@ -89,6 +89,7 @@ export const slowTests: readonly string[] = [
   'src/runtime/resources/agents/hostile.test.ts',
   'src/runtime/resources/agents/trial.test.ts',
   'src/runtime/resources/cluster.test.ts',
+  'src/simulate/cluster/authority.test.ts',
   'src/simulate/cluster/dead-man.test.ts',
   'src/simulate/cluster/extreme-numbers.test.ts',
   'src/simulate/cluster/fabric.test.ts',

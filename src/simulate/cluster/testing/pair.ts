@@ -1,12 +1,12 @@
 import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-conf.ts'
 import type { Setup } from '../setup.ts'
 
-/** Two nodes with two resources. The options give its fencing a flaw, or add nodes. */
-export function pair({ fencing = true, hosts = 'a1 a2', wired = true, size = 2 } = {}): Setup {
+/** Two nodes with two resources. The options give its fencing a flaw, add nodes, or replace its options of quorum. */
+export function pair({ fencing = true, hosts = 'a1 a2', wired = true, size = 2, quorum = '' } = {}): Setup {
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
     .map(n => `node {\nname: a${n}\nnodeid: ${n}\nring0_addr: 10.0.0.${n}\n}\n`)
     .join('')
-  const text = `totem {\nversion: 2\nseqno_unchanged_const: 3\n}\nnodelist {\n${nodes}}\nquorum {\ntwo_node: ${Number(size === 2)}\n}\n`
+  const text = `totem {\nversion: 2\nseqno_unchanged_const: 3\n}\nnodelist {\n${nodes}}\nquorum {\n${quorum || `two_node: ${Number(size === 2)}`}\n}\n`
   const conf = readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
   const cib = `<cib><configuration>
     <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="${fencing}"/></cluster_property_set></crm_config>

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import { factsOf } from './cib.ts'
+import { runSchedule } from './run.ts'
+import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { pair } from './testing/pair.ts'
+
+const spec = await shippedSpec()
+const withDevice = pair({ quorum: 'device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.0.0.9\nalgorithm: ffsplit\n}\n}' })
+const trio = pair({ size: 3, hosts: 'a1 a2 a3' })
+const edit = (at, name) => ({ at, kind: 'conditional-edit', on: [name], ms: 0 })
+const fault = (at, kind, name, ms) => ({ at, kind, on: [name], ms, unit: 'node' })
+
+async function play(setup, faults, machines = spec) {
+  const lines = []
+  const trial = { spec: machines, setup, facts: setup.sites.map(factsOf), seed: 1 }
+  const { violation } = await runSchedule(trial, faults, line => lines.push(line))
+  const log = lines.join('\n')
+  const done = [...log.matchAll(/operator: mark-(\d+)-set at epoch \d+ on \w+: \{"done":true/g)].map(one => Number(one[1]))
+  return { violated: violation?.property, done, waits: [...new Set(log.match(/a\d(?=: This partition waits for)/g))] }
+}
+const mutant = async name => mutatedSpec((await simulatedMutants()).find(one => one.name === name))
+
+const peerLost = [fault(15_000, 'power-off', 'a2', 120_000), edit(35_000, 'a1')]
+
+test.each([
+  ['its daemon is killed', [fault(40_000, 'kill', 'a1', 1000)]],
+  ['it is rebooted cleanly', [fault(40_000, 'sigterm', 'a1', 12_000), fault(50_000, 'power-off', 'a1', 1000)]],
+])('the survivor of a pair with a quorum device continues after %s', async (_, faults) => {
+  const run = await play(withDevice, [...peerLost, ...faults, edit(100_000, 'a1')])
+  expect(run).toEqual({ violated: undefined, done: [1, 2], waits: [] })
+})
+
+test('after a loss of power it waits for its peer, and then takes changes again', async () => {
+  const faults = [...peerLost, fault(40_000, 'power-off', 'a1', 1000), edit(100_000, 'a1'), edit(160_000, 'a1')]
+  expect(await play(withDevice, faults)).toEqual({ violated: undefined, done: [1, 3], waits: ['a1'] })
+})
+
+test('a sick disk of the survivor keeps neither its peer from taking over, nor makes it vouch for an old CIB', async () => {
+  const faults = [
+    fault(15_000, 'power-off', 'a2', 30_000),
+    fault(40_000, 'disk-read-only', 'a1', 40_000),
+    fault(75_000, 'power-off', 'a1', 40_000),
+    edit(100_000, 'a2'),
+    fault(110_000, 'power-off', 'a2', 70_000),
+  ]
+  expect(await play(withDevice, faults)).toEqual({ violated: undefined, done: [1], waits: ['a1'] })
+})
+
+test('an outdated node and an empty folder wait for the node that has the change, also on their next ring', async () => {
+  const faults = [
+    fault(15_000, 'sigterm', 'a3', 25_000),
+    edit(25_000, 'a1'),
+    fault(30_000, 'power-off', 'a1', 60_000),
+    fault(30_000, 'power-off', 'a2', 10_000),
+    fault(31_000, 'state-lost', 'a2', 0),
+    fault(55_000, 'kill', 'a3', 1000),
+  ]
+  expect(await play(trio, faults)).toMatchObject({ violated: undefined, done: [1] })
+  expect((await play(trio, faults, await mutant('EmptyFolderVouches'))).violated).toMatch(/neverMissed|valueKept/)
+})
