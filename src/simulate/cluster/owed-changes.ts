@@ -72,6 +72,8 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     const site = machine.site as Site
     const members = site.machines.filter(one => membersAt(machine)?.has(one.nodeid))
     if (members.length === site.machines.length) return false
+    // The members may then have the CIBs of two clusters.
+    if (excused.has(site)) return true
     const hasWitness = members.some(({ processes }) => {
       const process = processes.get('node')
       return process !== undefined && witnesses.has(process) && !process.terminating
