@@ -5,7 +5,6 @@ import {
   alter,
   concat,
   emptySet,
-  first,
   has,
   intersect,
   keepKeys,
@@ -15,6 +14,7 @@ import {
   pairs,
   size,
   subset,
+  union,
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
@@ -47,12 +47,14 @@ const { int, sum, valueAt } = partialOps(file)
 /**
  * A member's account of itself. It `hasState` unless its folder was empty and it has not had the newest CIB since. `heirs` is empty if
  * it does not know them. A witness makes no claim if, by its own `tally`, the absent nodes cannot act.
+ * `overriddenOn` is the ring on which an operator has ended a wait, until all nodes have met again.
  */
 export type Claim = Rec & {
   readonly hasState: boolean
   readonly isWitness: boolean
   readonly heirs: SortedSet<NodeId>
   readonly tally: Tally
+  readonly overriddenOn: number | null
 }
 
 /**
@@ -91,6 +93,7 @@ export const ClaimShape: RecordShape = {
     { name: 'isWitness', shape: { kind: 'bool' } },
     { name: 'heirs', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'tally', shape: TallyShape },
+    { name: 'overriddenOn', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
 
@@ -183,7 +186,7 @@ export function heedingQuorum(cib: Cib): Cib {
 }
 
 export function votesIn(tally: Tally, some: SortedSet<NodeId>): number {
-  return sum(keepKeys(tally.votes, some).values, '56:50')
+  return sum(keepKeys(tally.votes, some).values, '57:50')
 }
 
 /**
@@ -197,7 +200,7 @@ export function couldActWithout(
 ): boolean {
   return !subset(nodes, some) &&
     (ignoresQuorum2 ||
-      int(tally.listed - votesIn(tally, some), '63:12') >= tally.fewest ||
+      int(tally.listed - votesIn(tally, some), '64:12') >= tally.fewest ||
       size(nodes) > tally.listed && 2 * size(without(nodes, some)) > size(nodes))
 }
 
@@ -205,20 +208,37 @@ export function isDispensable(some: SortedSet<NodeId>, p: Partition): boolean {
   return p.claims.values.some(claim => couldActWithout(some, p.nodes, claim.tally, p.ignoresQuorum))
 }
 
-/** The heirs of some member, if all of them are here and know of no other. */
-export function gatheredHeirs(p: Partition): SortedSet<NodeId> | null {
-  return first(
-    new List<SortedSet<NodeId>>(
-      p.claims.values.filter(
-        claim => size(claim.heirs) !== 0 &&
-          claim.heirs.items.every(
-            n => has(p.claims, n) &&
-              size(valueAt(p.claims, n, '76:56').heirs) !== 0 &&
-              subset(valueAt(p.claims, n, '76:84').heirs, claim.heirs)
-          )
-      ).map(claim => claim.heirs),
-    ),
-  )
+/** Whether all heirs of a member are here, and know of no other. */
+export function areGathered(heirs: SortedSet<NodeId>, claims: SortedMap<NodeId, Claim>): boolean {
+  return size(heirs) !== 0 &&
+    heirs.items.every(
+      n => has(claims, n) &&
+        size(valueAt(claims, n, '72:54').heirs) !== 0 &&
+        subset(valueAt(claims, n, '72:80').heirs, heirs)
+    )
+}
+
+/**
+ * The members that have changed the CIB since an override. The operator has given up the changes of the others, whose rings may well
+ * have had higher numbers. `madeOn` has the ring of each member's last change.
+ */
+export function prevailing(claims: SortedMap<NodeId, Claim>, madeOn: SortedMap<NodeId, number>): SortedSet<NodeId> {
+  let found: SortedSet<NodeId> = emptySet<NodeId>()
+  for (const [n, claim] of pairs(keepKeys(claims, keysOf(madeOn)))) {
+    const seq = claim.overriddenOn
+    matched: {
+      if (seq !== null) {
+        if (valueAt(madeOn, n, '79:44') > seq && areGathered(claim.heirs, claims)) {
+          found = union(found, claim.heirs)
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return found
 }
 
 export function hasNewest(p: Partition): boolean {
@@ -241,13 +261,13 @@ export function hasNewest(p: Partition): boolean {
 }
 
 export function verdictOn(p: Partition): RingVerdict {
-  if (p.isFounding || gatheredHeirs(p) !== null) {
+  if (p.isFounding || p.claims.values.some(claim => areGathered(claim.heirs, p.claims))) {
     return unchallenged
   }
   let heirs: SortedSet<NodeId> = p.nodes
   const isContested = isDispensable(p.members, p)
-  if (isContested && subset(p.members, keysOf(p.claims)) && p.claims.values.every(claim => size(claim.heirs) !== 0)) {
-    heirs = only(p.nodes, n => p.claims.values.some(claim2 => has(claim2.heirs, n)))
+  if (isContested && subset(p.members, keysOf(p.claims)) && p.claims.values.every(claim2 => size(claim2.heirs) !== 0)) {
+    heirs = only(p.nodes, n => p.claims.values.some(claim3 => has(claim3.heirs, n)))
   }
   return RingVerdict$({ hasNewest: hasNewest(p), isContested, absentHeirs: without(heirs, p.members) })
 }

@@ -64,6 +64,7 @@ import {
   couldActWithout,
   heedingQuorum,
   ignoresQuorum,
+  prevailing,
   unchallenged,
   verdictOn,
   votesIn,
@@ -449,7 +450,7 @@ const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict')
 const HeirsChanged$ = maker<HeirsChanged>('kind', 'heirs', 'revision')
-const Claim$ = maker<Claim>('hasState', 'isWitness', 'heirs', 'tally')
+const Claim$ = maker<Claim>('hasState', 'isWitness', 'heirs', 'tally', 'overriddenOn')
 const Claimed$ = maker<ControllerMessage>('kind', 'ring', 'claim')
 const Partition$ = maker<Partition>('members', 'nodes', 'ignoresQuorum', 'isFounding', 'claims')
 const AuthorityChanged$ = maker<AuthorityChanged>('kind', 'ring', 'mayAct')
@@ -752,6 +753,7 @@ export interface ReplicatorState {
   /** This node has asked to shut down. The others may have recorded its shutdown, and would then not fence it. */
   readonly isLeaving: boolean
   readonly heirs: SortedSet<NodeId>
+  readonly overriddenOn: number | null
   /** The members' claims on this ring, until it has chosen its configuration. */
   readonly claims: SortedMap<NodeId, Claim>
   /** Its `absentHeirs` lose each node that is found to be down. */
@@ -809,6 +811,7 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     isWitness: false,
     isLeaving: false,
     heirs: emptySet<NodeId>(),
+    overriddenOn: null,
     claims: emptyMap<NodeId, Claim>(),
     ringVerdict: unchallenged,
     armed: emptySet(),
@@ -861,6 +864,7 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     isWitness: state.isWitness,
     isLeaving: state.isLeaving,
     heirs: state.heirs,
+    overriddenOn: state.overriddenOn,
     claims: state.claims,
     ringVerdict: state.ringVerdict,
     armed: state.armed,
@@ -933,8 +937,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { state } = x
-  if (!x.asked(151, !same(tally, state.ringVotes))) return x.refuse(151) // no request depends on it
-  state.ringVotes = x.wrote(152, tally)
+  if (!x.asked(153, !same(tally, state.ringVotes))) return x.refuse(153) // no request depends on it
+  state.ringVotes = x.wrote(154, tally)
   recountDisks(x)
 }
 
@@ -942,12 +946,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(153, now !== state.diskCondition)) return x.refuse(153) // the value is unchanged
-  state.diskCondition = x.wrote(154, now)
-  if (x.asked(155, size(state.replicas) !== 0)) {
+  if (!x.asked(155, now !== state.diskCondition)) return x.refuse(155) // the value is unchanged
+  state.diskCondition = x.wrote(156, now)
+  if (x.asked(157, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(156, !full && state.phase === 'Accepting')) {
+  if (x.asked(158, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -958,26 +962,26 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
  */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(157, same(request.ring, state.synced))) return x.refuse(157) // the input is from an earlier ring
+  if (!x.asked(159, same(request.ring, state.synced))) return x.refuse(159) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(158, stored)
+  state.home = x.wrote(160, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(159, kept)
+  state.keptNames = x.wrote(161, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  state.hasQuorum = x.wrote(160, quorate)
+  state.hasQuorum = x.wrote(162, quorate)
   recordUse(x)
 }
 
@@ -985,7 +989,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    161,
+    163,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -994,7 +998,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(162, now)
+  state.description = x.wrote(164, now)
   keepNames(
     x,
     keepPairs(
@@ -1004,7 +1008,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )
   confirmHome(x)
   if (x.asked(
-    163,
+    165,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
   )) {
@@ -1015,18 +1019,18 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (x.asked(164, state.phase === 'Accepting')) {
+  if (x.asked(166, state.phase === 'Accepting')) {
     noteAwake(x, roster.awake)
   }
-  if (!x.asked(165, state.description !== null)) return x.refuse(165) // names are taken as given
-  state.presumed = x.wrote(166, keepKeys(state.presumed, roster.awake))
+  if (!x.asked(167, state.description !== null)) return x.refuse(167) // names are taken as given
+  state.presumed = x.wrote(168, keepKeys(state.presumed, roster.awake))
   state.witnessed = x.wrote(
-    167,
+    169,
     keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
   )
-  if (x.asked(168, roster.quorate && roster.started)) {
-    state.established = x.wrote(169, true)
-    state.witnessed = x.wrote(170, merge(state.witnessed, state.presumed))
+  if (x.asked(170, roster.quorate && roster.started)) {
+    state.established = x.wrote(171, true)
+    state.witnessed = x.wrote(172, merge(state.witnessed, state.presumed))
   }
   confirmHome(x)
 }
@@ -1035,7 +1039,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(171, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(171)
+  if (!x.asked(173, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(173)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1056,8 +1060,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { state } = x
-  if (x.asked(172, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(173, alter(commit, { restored: true }))
+  if (x.asked(174, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(175, alter(commit, { restored: true }))
   }
 }
 
@@ -1065,12 +1069,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(174, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(174)
+  if (!x.asked(176, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(176)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(175, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(176, drop(state.unsavedRevocations, 1))
+      if (x.asked(177, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(178, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1082,9 +1086,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(177, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(178, drop(state.unsavedRevisions, 1))
-        if (x.asked(179, stored)) {
+      if (x.asked(179, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(180, drop(state.unsavedRevisions, 1))
+        if (x.asked(181, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1101,7 +1105,7 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
 /** spec/cluster/replication/claims.mu */
 function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: HeirsFound): void {
   const { state } = x
-  if (x.asked(180, !state.lacksState && !older(revision(x), least2))) {
+  if (x.asked(182, !state.lacksState && !older(revision(x), least2))) {
     setHeirs(x, found)
   }
 }
@@ -1112,41 +1116,41 @@ function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: Hei
  */
 function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): void {
   const { state } = x
-  if (!x.asked(181, state.ringVotes !== null)) return x.refuse(181) // the ring waits for no absent node
+  if (!x.asked(183, state.ringVotes !== null)) return x.refuse(183) // the ring waits for no absent node
   const tally = state.ringVotes
   if (tally !== null) {
     // the ring waits for no absent node
     if (!x.asked(
-      182,
+      184,
       state.hasChosen && (!state.ringVerdict.hasNewest || state.ringVerdict.isContested),
-    )) return x.refuse(182)
+    )) return x.refuse(184)
     // the operator still expects other nodes
     if (!x.asked(
-      183,
+      185,
       expected === tally.total ||
         expected > tally.total &&
-          expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:117:79'), tally.expected),
-    )) return x.refuse(183)
+          expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:129:79'), tally.expected),
+    )) return x.refuse(185)
     x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
   } else {}
 }
 
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(184, stored !== null)) return x.refuse(184) // no CIB is stored, so the initial one applies
+  if (!x.asked(186, stored !== null)) return x.refuse(186) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(185, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(186, stored.discarded)
+    state.loaded = x.wrote(187, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(188, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(187, size(state.loaded) === 0)) return x.refuse(187) // a stored CIB was loaded
-  state.lacksState = x.wrote(188, true)
+  if (!x.asked(189, size(state.loaded) === 0)) return x.refuse(189) // a stored CIB was loaded
+  state.lacksState = x.wrote(190, true)
   state.loaded = x.wrote(
-    189,
+    191,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1161,28 +1165,28 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(190, 'Syncing')
+  x.become(192, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(191, 'Syncing')
-  state.synced = x.wrote(192, ring)
-  state.replicas = x.wrote(193, members)
-  state.offers = x.wrote(194, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(195, emptyMap<NodeId, string>())
-  state.claims = x.wrote(196, emptyMap<NodeId, Claim>())
-  state.ringVerdict = x.wrote(197, unchallenged)
-  state.conflicts = x.wrote(198, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(199, emptyMap<NodeId, DiskCondition>())
+  x.become(193, 'Syncing')
+  state.synced = x.wrote(194, ring)
+  state.replicas = x.wrote(195, members)
+  state.offers = x.wrote(196, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(197, emptyMap<NodeId, string>())
+  state.claims = x.wrote(198, emptyMap<NodeId, Claim>())
+  state.ringVerdict = x.wrote(199, unchallenged)
+  state.conflicts = x.wrote(200, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(201, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(200, isPerishable(p.order))) {
+    if (x.asked(202, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        201,
+        203,
         put(
           state.pending,
           id,
@@ -1201,11 +1205,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(202, same(ring, state.synced))) return x.refuse(202) // the input is from an earlier ring
-  if (x.asked(203, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(204, same(ring, state.synced))) return x.refuse(204) // the input is from an earlier ring
+  if (x.asked(205, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(204, config.comparesDigests)) {
+  if (x.asked(206, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1231,55 +1235,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(205, same(ring, state.synced))) {
-        state.digests = x.wrote(206, put(state.digests, from2, digest))
+      if (x.asked(207, same(ring, state.synced))) {
+        state.digests = x.wrote(208, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(207, same(ring2, state.synced))) {
+      if (x.asked(209, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          208,
+          210,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(209, subset(state.replicas, keysOf(state.offers)))) return x.refuse(209)
-        state.protocol = x.wrote(210, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
+        if (!x.asked(211, subset(state.replicas, keysOf(state.offers)))) return x.refuse(211)
+        state.protocol = x.wrote(212, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(211, state.protocol >= oldestProtocol)) return x.refuse(211)
+        if (!x.asked(213, state.protocol >= oldestProtocol)) return x.refuse(213)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(212, admitted && allHaveIt(x))) {
+        if (x.asked(214, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), self)
-        } else if (x.asked(213, admitted && self === newest(x))) {
+        } else if (x.asked(215, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(214, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(216, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(215, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(217, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(216, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(218, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, from2)
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(217, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(218, false)
+      if (x.asked(219, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(220, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, null)
         break matched
@@ -1287,75 +1291,75 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'Claimed') {
       const { ring: ring6, claim } = msg
-      if (x.asked(219, same(ring6, state.synced))) {
-        state.claims = x.wrote(220, put(state.claims, from2, claim))
+      if (x.asked(221, same(ring6, state.synced))) {
+        state.claims = x.wrote(222, put(state.claims, from2, claim))
         break matched
       }
     }
     if (msg.kind === 'WaitOverridden') {
       const { ring: ring7 } = msg
-      if (x.asked(221, same(ring7, state.synced))) {
+      if (x.asked(223, same(ring7, state.synced))) {
         overrideWait(x, from2)
         break matched
       }
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring8, commit: theirs3 } = msg
-      if (x.asked(222, same(ring8, state.synced))) {
-        state.commitOffers = x.wrote(223, put(state.commitOffers, from2, theirs3))
+      if (x.asked(224, same(ring8, state.synced))) {
+        state.commitOffers = x.wrote(225, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
       const { ring: ring9 } = msg
-      if (x.asked(224, same(ring9, state.synced))) {
-        state.inUse = x.wrote(225, union(state.inUse, setOf<NodeId>([from2])))
+      if (x.asked(226, same(ring9, state.synced))) {
+        state.inUse = x.wrote(227, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring10, revision: theirs4 } = msg
-      if (x.asked(226, same(ring10, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(228, same(ring10, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(227, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(229, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order } = msg
-      if (x.asked(228, state.phase === 'Accepting')) {
+      if (x.asked(230, state.phase === 'Accepting')) {
         apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(229, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(231, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
       const { ring: ring11, asker: asker2, id: id3 } = msg
-      if (x.asked(230, isOwnRequest(x, ring11, asker2, id3))) {
+      if (x.asked(232, isOwnRequest(x, ring11, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring12, asker: asker3, id: id4 } = msg
-      if (x.asked(231, isOwnRequest(x, ring12, asker3, id4))) {
+      if (x.asked(233, isOwnRequest(x, ring12, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
       const { ring: ring13, condition } = msg
-      if (x.asked(232, same(ring13, state.synced))) {
+      if (x.asked(234, same(ring13, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1370,36 +1374,36 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(233, state.phase === 'Syncing')) {
+  if (x.asked(235, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
   const hadAuthority = mayAct(x)
-  x.become(234, 'Accepting')
-  state.writable = x.wrote(235, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
-  if (x.asked(236, state.writable)) {
-    state.served = x.wrote(237, true)
+  x.become(236, 'Accepting')
+  state.writable = x.wrote(237, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  if (x.asked(238, state.writable)) {
+    state.served = x.wrote(239, true)
   }
   noteAuthority(x, hadAuthority)
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(238, !has(keysOf(state.pending), id))) return x.refuse(238) // the request is already pending
-  if (x.asked(239, same(order, RequestShutdown$({ kind: 'Retire' })))) {
-    state.isLeaving = x.wrote(240, true)
-    state.isWitness = x.wrote(241, false)
-    if (x.asked(242, state.wantsCib)) {
+  if (!x.asked(240, !has(keysOf(state.pending), id))) return x.refuse(240) // the request is already pending
+  if (x.asked(241, same(order, RequestShutdown$({ kind: 'Retire' })))) {
+    state.isLeaving = x.wrote(242, true)
+    state.isWitness = x.wrote(243, false)
+    if (x.asked(244, state.wantsCib)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   }
-  if (x.asked(243, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(245, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    244,
+    246,
     put(
       state.pending,
       id,
@@ -1416,16 +1420,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(245, state.phase === 'Accepting')) {
+  if (x.asked(247, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(246, isPerishable(order))) {
+  } else if (x.asked(248, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(247, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(249, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1881,8 +1885,8 @@ function adoptCommitState(x: ReplicatorWork): void {
   if (x.asked(61, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:113:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:114:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:114:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:115:17'),
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
@@ -2047,24 +2051,25 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   }
   judgeRing(x, ringNodesOf(given2.cluster), strangers)
   adoptCommitState(x)
+  state.claims = x.wrote(85, emptyMap<NodeId, Claim>())
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(85, size(state.discarded) !== 0)) {
+  if (x.asked(86, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
         kind: 'KeepsAside',
         revisions: new List<Revision>(
-          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:52:53')),
+          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:53:53')),
         ),
       }),
     }))
   }
-  state.founders = x.wrote(86, foundingNodes(x))
+  state.founders = x.wrote(87, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   let cluster: Cluster = effective(now)
-  if (x.asked(87, !state.ringVerdict.hasNewest)) {
+  if (x.asked(88, !state.ringVerdict.hasNewest)) {
     cluster = alter(cluster, { cib: heedingQuorum(cluster.cib) })
   }
   const changed = foreign
@@ -2076,38 +2081,45 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(88, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(89, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /** spec/cluster/replication/claims.mu */
 function setHeirs(x: ReplicatorWork, now: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(89, !same(now, state.heirs))) return // the value is unchanged
-  state.heirs = x.wrote(90, now)
+  if (!x.asked(90, !same(now, state.heirs))) return // the value is unchanged
+  state.heirs = x.wrote(91, now)
   x.emit(HeirsChanged$({ kind: 'HeirsChanged', heirs: state.heirs, revision: revision(x) }))
 }
 
 /** spec/cluster/replication/claims.mu */
 function forgetStanding(x: ReplicatorWork): void {
   const { state } = x
-  state.lacksState = x.wrote(91, true)
-  state.isWitness = x.wrote(92, false)
+  state.lacksState = x.wrote(92, true)
+  state.isWitness = x.wrote(93, false)
   setHeirs(x, emptySet<NodeId>())
 }
 
 /** spec/cluster/replication/claims.mu */
 function offerClaim(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(93, state.ringVotes !== null)) return // it would change no verdict
+  if (!x.asked(94, state.ringVotes !== null)) return // it would change no verdict
   const tally = state.ringVotes
   if (tally !== null) {
-    if (!x.asked(94, !state.isWitness || areDispensable(x, state.replicas))) return // it would change no verdict
+    // it would change no verdict
+    if (!x.asked(95, !state.isWitness || areDispensable(x, state.replicas) || state.overriddenOn !== null)) return
     x.emit(Announce$({
       kind: 'Announce',
       word: Claimed$({
         kind: 'Claimed',
         ring: state.synced,
-        claim: Claim$({ hasState: !state.lacksState, isWitness: state.isWitness, heirs: state.heirs, tally }),
+        claim: Claim$({
+          hasState: !state.lacksState,
+          isWitness: state.isWitness,
+          heirs: state.heirs,
+          tally,
+          overriddenOn: state.overriddenOn,
+        }),
       }),
     }))
   } else {}
@@ -2119,7 +2131,7 @@ function offerClaim(x: ReplicatorWork): void {
  */
 function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: SortedSet<NodeId>): void {
   const { self, state } = x
-  if (x.asked(95, has(strangers, self))) {
+  if (x.asked(96, has(strangers, self))) {
     forgetStanding(x)
   }
   const tally = state.ringVotes
@@ -2127,8 +2139,12 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     for (const n of strangers.items) {
       const theirs = given(get(state.claims, n), it => it !== null ? it.tally : tally)
       state.claims = x.wrote(
-        96,
-        put(state.claims, n, Claim$({ hasState: false, isWitness: false, heirs: emptySet<NodeId>(), tally: theirs })),
+        97,
+        put(
+          state.claims,
+          n,
+          Claim$({ hasState: false, isWitness: false, heirs: emptySet<NodeId>(), tally: theirs, overriddenOn: null }),
+        ),
       )
     }
   } else {}
@@ -2139,12 +2155,15 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     isFounding: same(strangers, state.replicas),
     claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
   })
-  state.ringVerdict = x.wrote(97, verdictOn(partition))
-  state.claims = x.wrote(98, emptyMap<NodeId, Claim>())
-  if (x.asked(99, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
-    state.lacksState = x.wrote(100, false)
+  state.ringVerdict = x.wrote(98, verdictOn(partition))
+  state.overriddenOn = x.wrote(
+    99,
+    subset(nodes, state.replicas) ? null : last(new List<number>(sortBy(overrides(x).items, seq => [seq]))),
+  )
+  if (x.asked(100, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
+    state.lacksState = x.wrote(101, false)
     setHeirs(x, union(state.replicas, state.ringVerdict.absentHeirs))
-  } else if (x.asked(101, size(state.heirs) !== 0)) {
+  } else if (x.asked(102, size(state.heirs) !== 0)) {
     setHeirs(x, union(state.heirs, state.replicas))
   }
 }
@@ -2158,16 +2177,16 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
   const before2 = authority(x)
   const hasShrunk = !subset(state.ringVerdict.absentHeirs, awake)
   state.ringVerdict = x.wrote(
-    102,
+    103,
     alter(state.ringVerdict, { absentHeirs: intersect(state.ringVerdict.absentHeirs, awake) }),
   )
   const staying = union(intersect(state.replicas, awake), state.ringVerdict.absentHeirs)
-  if (x.asked(103, state.writable && size(staying) !== 0)) {
+  if (x.asked(104, state.writable && size(staying) !== 0)) {
     setHeirs(x, staying)
   }
-  if (x.asked(104, !same(authority(x), before2))) {
+  if (x.asked(105, !same(authority(x), before2))) {
     noteAuthority(x, same(before2, MayAct$({ kind: 'MayAct' })))
-  } else if (x.asked(105, hasShrunk)) {
+  } else if (x.asked(106, hasShrunk)) {
     recountDisks(x)
   }
 }
@@ -2175,17 +2194,17 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
 /** spec/cluster/replication/claims.mu */
 function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
   const { state } = x
-  if (x.asked(106, mayAct(x) !== hadIt)) {
+  if (x.asked(107, mayAct(x) !== hadIt)) {
     x.emit(AuthorityChanged$({ kind: 'AuthorityChanged', ring: state.synced, mayAct: mayAct(x) }))
   }
-  if (x.asked(107, state.writable)) {
-    state.lacksState = x.wrote(108, false)
+  if (x.asked(108, state.writable)) {
+    state.lacksState = x.wrote(109, false)
   }
-  if (x.asked(109, mayAct(x) && !state.isLeaving)) {
-    state.isWitness = x.wrote(110, true)
+  if (x.asked(110, mayAct(x) && !state.isLeaving)) {
+    state.isWitness = x.wrote(111, true)
   }
-  if (x.asked(111, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
-    state.isWitness = x.wrote(112, false)
+  if (x.asked(112, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
+    state.isWitness = x.wrote(113, false)
   }
   resumeRequests(x)
 }
@@ -2193,10 +2212,11 @@ function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
 /** spec/cluster/replication/claims.mu */
 function overrideWait(x: ReplicatorWork, from2: NodeId): void {
   const { self, state } = x
-  state.lacksState = x.wrote(113, false)
+  state.lacksState = x.wrote(114, false)
+  state.overriddenOn = x.wrote(115, state.synced.seq)
   setHeirs(x, state.replicas)
-  state.ringVerdict = x.wrote(114, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
-  if (x.asked(115, from2 === self)) {
+  state.ringVerdict = x.wrote(116, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
+  if (x.asked(117, from2 === self)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2204,9 +2224,9 @@ function overrideWait(x: ReplicatorWork, from2: NodeId): void {
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(116, List.of<Configuration>(now))
+  state.loaded = x.wrote(118, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(117, state.phase === 'Accepting')) {
+  if (x.asked(119, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -2214,13 +2234,13 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /** Runs when the ring's authority has changed. */
 function resumeRequests(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(118, !hasRivals(x))) return // nothing changes until they are down
+  if (!x.asked(120, !hasRivals(x))) return // nothing changes until they are down
   for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
-    state.pending = x.wrote(119, put(state.pending, id2, alter(valueAt(state.pending, id2, '315:7'), { held: false })))
+    state.pending = x.wrote(121, put(state.pending, id2, alter(valueAt(state.pending, id2, '315:7'), { held: false })))
     submit(x, id2)
   }
-  if (!x.asked(120, state.writable)) return // nothing changes without quorum
-  if (x.asked(121, revision(x).ring.seq === 0)) {
+  if (!x.asked(122, state.writable)) return // nothing changes without quorum
+  if (x.asked(123, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -2244,9 +2264,9 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
 function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: NodeId): void {
   const { self, state } = x
-  if (x.asked(122, order.kind === 'Revise' && hasRivals(x))) {
-    if (x.asked(123, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(124, put(state.pending, id, alter(valueAt(state.pending, id, '355:49'), { held: true })))
+  if (x.asked(124, order.kind === 'Revise' && hasRivals(x))) {
+    if (x.asked(125, from2 === self && has(keysOf(state.pending), id))) {
+      state.pending = x.wrote(126, put(state.pending, id, alter(valueAt(state.pending, id, '355:49'), { held: true })))
     }
     return
   }
@@ -2255,53 +2275,53 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(125, allowed)) {
+      if (x.asked(127, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(126, !granted)) {
+      if (x.asked(128, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(127, allowed)) {
+      if (x.asked(129, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(128, allowed)) {
+  if (x.asked(130, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(129, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(131, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    130,
+    132,
     put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    131,
+    133,
     put(state.pending, id, alter(valueAt(state.pending, id, '369:5'), { needsDisks: mustBeStored(x, order) })),
   )
-  if (x.asked(132, order.kind === 'Revise')) {
+  if (x.asked(134, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      133,
+      135,
       put(state.pending, id, alter(valueAt(state.pending, id, '370:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    134,
+    136,
     put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { refused: !accepted })),
   )
-  if (x.asked(135, !accepted && !valueAt(state.pending, id, '374:29').repeated)) {
+  if (x.asked(137, !accepted && !valueAt(state.pending, id, '374:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(136, !allowed)) {
+  if (x.asked(138, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2312,22 +2332,22 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(137, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(139, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(138, size(results) === 0)) {
+  if (x.asked(140, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(139, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(140, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(141, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(142, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(141, edit.resolves)) {
+  if (x.asked(143, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
@@ -2348,7 +2368,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(142, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(144, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2358,9 +2378,9 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(143, valueAt(state.pending, id, '424:10').waiting !== null)) return
+  if (!x.asked(145, valueAt(state.pending, id, '424:10').waiting !== null)) return
   state.pending = x.wrote(
-    144,
+    146,
     put(
       state.pending,
       id,
@@ -2376,7 +2396,7 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
   const one = valueAt(state.pending, id, '429:15')
   if (x.asked(
-    145,
+    147,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2387,13 +2407,13 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
   const done2 = decided && !valueAt(state.pending, id, '437:32').refused
-  if (x.asked(146, decided && !done2)) {
+  if (x.asked(148, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
   const made = valueAt(state.pending, id, '439:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(147, done2 && made.epoch > 0)) {
+      if (x.asked(149, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
@@ -2409,14 +2429,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(148, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(150, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(149, List.of<Configuration>())
-  state.conflicts = x.wrote(150, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(151, List.of<Configuration>())
+  state.conflicts = x.wrote(152, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2618,7 +2638,7 @@ function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holde
 /** spec/cluster/replication/commits.mu */
 function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
-  const states = dropKeys(state.commitOffers, state.outsiders)
+  const states = dropKeys(dropKeys(state.commitOffers, state.outsiders), overruled(x))
   const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
   const doubtful = only(keysOf(open), n2 => upToDate(states).values.some(other2 => mayHaveReplaced(x, other2, n2)))
   return union(
@@ -2634,7 +2654,10 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
 /** spec/cluster/replication/commits.mu */
 function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
-  return fencedRivals(state.protocol, dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x)))
+  return union(
+    overruled(x),
+    fencedRivals(state.protocol, dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x))),
+  )
 }
 
 /**
@@ -2644,8 +2667,8 @@ function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:102:21'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:103:45'))
+    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:103:21'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:104:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2732,6 +2755,24 @@ function areDispensable(x: ReplicatorReading, some: SortedSet<NodeId>): boolean 
   const tally = state.ringVotes
   if (tally !== null) return couldActWithout(some, ringNodesOf(configuration(x).cluster), tally, ignores(x))
   return false
+}
+
+/** spec/cluster/replication/claims.mu */
+function overrides({ state }: ReplicatorReading): SortedSet<number> {
+  return setOf<number>(
+    state.claims.values.filter(claim => claim.overriddenOn !== null).map(claim => claim.overriddenOn ?? 0),
+  )
+}
+
+/** The members whose revisions an override has made void. (spec/cluster/replication/claims.mu) */
+function overruled({ state }: ReplicatorReading): SortedSet<NodeId> {
+  const madeOn = mapOf<NodeId, number>(
+    pairs(dropKeys(state.commitOffers, state.outsiders)).filter(([n, one]) => one.revision.epoch > 0).map(
+      ([n, one]) => [n, one.revision.ring.seq] as const
+    ),
+  )
+  const winners = knowsAuthority(state.protocol) ? prevailing(state.claims, madeOn) : emptySet<NodeId>()
+  return size(winners) === 0 ? emptySet<NodeId>() : without(state.replicas, winners)
 }
 
 function configuration({ state }: ReplicatorReading): Configuration {
@@ -2842,23 +2883,23 @@ const sitesOfReplicator: readonly Site[] = [
   /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
   /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
   /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 76, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 107, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 110, column: 8, text: 'holders == []' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 118, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 128, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
-  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 139, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 140, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 142, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 8, text: 'replicas == { self }' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 157, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 158, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'order is Revise(_)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 162, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 168, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 176, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 176, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 180, column: 10, text: 'not older(stored, one.revision)' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 182, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 108, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 111, column: 8, text: 'holders == []' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 119, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 129, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
+  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 140, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 141, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 143, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 8, text: 'replicas == { self }' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 159, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 15, text: 'order is Revise(_)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 163, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 169, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 177, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 177, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 181, column: 10, text: 'not older(stored, one.revision)' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 183, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
@@ -2867,169 +2908,171 @@ const sitesOfReplicator: readonly Site[] = [
   /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 8, text: 'foreign' },
   /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 15, text: 'given != before' },
   /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 10, text: 'conflict' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 51, column: 8, text: 'discarded != []' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 54, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 57, column: 8, text: 'not ringVerdict.hasNewest' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 61, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 89 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 48, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 49, column: 5, text: 'heirs := now', field: 'heirs' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 53, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'isWitness := false', field: 'isWitness' },
-  /* 93 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas))', reason: 'it would change no verdict' },
-  /* 94 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 40, text: 'not isWitness or areDispensable(replicas)', reason: 'it would change no verdict' },
-  /* 95 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 65, column: 8, text: 'self in strangers' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 69, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 79, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 80, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 82, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 83, column: 7, text: 'lacksState := false', field: 'lacksState' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 85, column: 15, text: 'heirs != {}' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 94, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 96, column: 8, text: 'writable and staying != {}' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 8, text: 'authority() != before' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 99, column: 15, text: 'hasShrunk' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 105, column: 8, text: 'mayAct() != hadIt' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 106, column: 8, text: 'writable' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 19, text: 'lacksState := false', field: 'lacksState' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 107, column: 8, text: 'mayAct() and not isLeaving' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 107, column: 37, text: 'isWitness := true', field: 'isWitness' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 109, column: 70, text: 'isWitness := false', field: 'isWitness' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 122, column: 5, text: 'lacksState := false', field: 'lacksState' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 124, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 125, column: 8, text: 'from == self' },
-  /* 116 */ { kind: 'assign', file, line: 210, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 117 */ { kind: 'if', file, line: 212, column: 8, text: 'phase == Accepting' },
-  /* 118 */ { kind: 'when', file, line: 313, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
-  /* 119 */ { kind: 'assign', file, line: 315, column: 7, text: 'pending[id].held := false', field: 'pending' },
-  /* 120 */ { kind: 'when', file, line: 318, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
-  /* 121 */ { kind: 'if', file, line: 320, column: 8, text: 'revision().ring.seq == 0' },
-  /* 122 */ { kind: 'if', file, line: 354, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 123 */ { kind: 'if', file, line: 355, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 124 */ { kind: 'assign', file, line: 355, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 125 */ { kind: 'where', file, line: 361, column: 26, text: 'allowed' },
-  /* 126 */ { kind: 'where', file, line: 363, column: 38, text: 'not granted' },
-  /* 127 */ { kind: 'if', file, line: 364, column: 15, text: 'allowed' },
-  /* 128 */ { kind: 'if', file, line: 366, column: 8, text: 'allowed' },
-  /* 129 */ { kind: 'when', file, line: 367, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 130 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 131 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 132 */ { kind: 'if', file, line: 370, column: 8, text: 'order is Revise(_)' },
-  /* 133 */ { kind: 'assign', file, line: 370, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 134 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 135 */ { kind: 'if', file, line: 374, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 136 */ { kind: 'if', file, line: 378, column: 8, text: 'not allowed' },
-  /* 137 */ { kind: 'if', file, line: 384, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 138 */ { kind: 'if', file, line: 389, column: 8, text: 'results == []' },
-  /* 139 */ { kind: 'if', file, line: 393, column: 8, text: 'edit.content == Unchanged' },
-  /* 140 */ { kind: 'if', file, line: 396, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 141 */ { kind: 'if', file, line: 399, column: 8, text: 'edit.resolves' },
-  /* 142 */ { kind: 'when', file, line: 416, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 143 */ { kind: 'when', file, line: 424, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 144 */ { kind: 'assign', file, line: 425, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 145 */ { kind: 'if', file, line: 430, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 146 */ { kind: 'if', file, line: 438, column: 8, text: 'decided and not done' },
-  /* 147 */ { kind: 'where', file, line: 440, column: 24, text: 'done and made.epoch > 0' },
-  /* 148 */ { kind: 'assign', file, line: 446, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 149 */ { kind: 'assign', file, line: 461, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 150 */ { kind: 'assign', file, line: 462, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 175 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 177 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 45, column: 8, text: 'not lacksState and not older(revision(), least)' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 115, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 117, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
-  /* 184 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 185 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 186 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 187 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 188 */ { kind: 'assign', file, line: 195, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 189 */ { kind: 'assign', file, line: 196, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 190 */ { kind: 'assign', file, line: 217, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 191 */ { kind: 'assign', file, line: 219, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 192 */ { kind: 'assign', file, line: 220, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 193 */ { kind: 'assign', file, line: 221, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 194 */ { kind: 'assign', file, line: 222, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 195 */ { kind: 'assign', file, line: 223, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 196 */ { kind: 'assign', file, line: 224, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 197 */ { kind: 'assign', file, line: 225, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 198 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 199 */ { kind: 'assign', file, line: 227, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 200 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
-  /* 201 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
-  /* 202 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 203 */ { kind: 'if', file, line: 240, column: 8, text: 'diskCondition != Healthy' },
-  /* 204 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
-  /* 205 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
-  /* 206 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 207 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
-  /* 208 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 209 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 210 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 211 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 212 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
-  /* 213 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
-  /* 214 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 215 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 216 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 217 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
-  /* 218 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 219 */ { kind: 'where', file, line: 282, column: 34, text: 'ring == synced' },
-  /* 220 */ { kind: 'assign', file, line: 282, column: 52, text: 'claims[from] := claim', field: 'claims' },
-  /* 221 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
-  /* 222 */ { kind: 'where', file, line: 284, column: 39, text: 'ring == synced' },
-  /* 223 */ { kind: 'assign', file, line: 284, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 224 */ { kind: 'where', file, line: 285, column: 36, text: 'ring == synced' },
-  /* 225 */ { kind: 'assign', file, line: 285, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 226 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 227 */ { kind: 'assign', file, line: 287, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 228 */ { kind: 'where', file, line: 288, column: 44, text: 'phase == Accepting' },
-  /* 229 */ { kind: 'where', file, line: 289, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 230 */ { kind: 'where', file, line: 290, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 231 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 232 */ { kind: 'where', file, line: 292, column: 40, text: 'ring == synced' },
-  /* 233 */ { kind: 'if', file, line: 301, column: 8, text: 'phase == Syncing' },
-  /* 234 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 235 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
-  /* 236 */ { kind: 'if', file, line: 307, column: 8, text: 'writable' },
-  /* 237 */ { kind: 'assign', file, line: 307, column: 19, text: 'served := true', field: 'served' },
-  /* 238 */ { kind: 'when', file, line: 333, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 239 */ { kind: 'if', file, line: 334, column: 8, text: 'order == RequestShutdown' },
-  /* 240 */ { kind: 'assign', file, line: 335, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 241 */ { kind: 'assign', file, line: 336, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 242 */ { kind: 'if', file, line: 337, column: 10, text: 'wantsCib' },
-  /* 243 */ { kind: 'if', file, line: 339, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 244 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 245 */ { kind: 'if', file, line: 345, column: 8, text: 'phase == Accepting' },
-  /* 246 */ { kind: 'if', file, line: 345, column: 50, text: 'isPerishable(order)' },
-  /* 247 */ { kind: 'assign', file, line: 350, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 50, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 8, text: 'discarded != []' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 55, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 58, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 62, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 49, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 50, column: 5, text: 'heirs := now', field: 'heirs' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 55, column: 5, text: 'isWitness := false', field: 'isWitness' },
+  /* 94 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
+  /* 95 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 77, column: 8, text: 'self in strangers' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 81, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 92, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 94, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 95, column: 7, text: 'lacksState := false', field: 'lacksState' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 15, text: 'heirs != {}' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'writable and staying != {}' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'authority() != before' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 111, column: 15, text: 'hasShrunk' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'mayAct() != hadIt' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'writable' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 19, text: 'lacksState := false', field: 'lacksState' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 119, column: 8, text: 'mayAct() and not isLeaving' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 119, column: 37, text: 'isWitness := true', field: 'isWitness' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 121, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 121, column: 70, text: 'isWitness := false', field: 'isWitness' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'lacksState := false', field: 'lacksState' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
+  /* 118 */ { kind: 'assign', file, line: 210, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 119 */ { kind: 'if', file, line: 212, column: 8, text: 'phase == Accepting' },
+  /* 120 */ { kind: 'when', file, line: 313, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 121 */ { kind: 'assign', file, line: 315, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 122 */ { kind: 'when', file, line: 318, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 123 */ { kind: 'if', file, line: 320, column: 8, text: 'revision().ring.seq == 0' },
+  /* 124 */ { kind: 'if', file, line: 354, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 125 */ { kind: 'if', file, line: 355, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 126 */ { kind: 'assign', file, line: 355, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 127 */ { kind: 'where', file, line: 361, column: 26, text: 'allowed' },
+  /* 128 */ { kind: 'where', file, line: 363, column: 38, text: 'not granted' },
+  /* 129 */ { kind: 'if', file, line: 364, column: 15, text: 'allowed' },
+  /* 130 */ { kind: 'if', file, line: 366, column: 8, text: 'allowed' },
+  /* 131 */ { kind: 'when', file, line: 367, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 132 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 133 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 134 */ { kind: 'if', file, line: 370, column: 8, text: 'order is Revise(_)' },
+  /* 135 */ { kind: 'assign', file, line: 370, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 136 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 137 */ { kind: 'if', file, line: 374, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 138 */ { kind: 'if', file, line: 378, column: 8, text: 'not allowed' },
+  /* 139 */ { kind: 'if', file, line: 384, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 140 */ { kind: 'if', file, line: 389, column: 8, text: 'results == []' },
+  /* 141 */ { kind: 'if', file, line: 393, column: 8, text: 'edit.content == Unchanged' },
+  /* 142 */ { kind: 'if', file, line: 396, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 143 */ { kind: 'if', file, line: 399, column: 8, text: 'edit.resolves' },
+  /* 144 */ { kind: 'when', file, line: 416, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 145 */ { kind: 'when', file, line: 424, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 146 */ { kind: 'assign', file, line: 425, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 147 */ { kind: 'if', file, line: 430, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 148 */ { kind: 'if', file, line: 438, column: 8, text: 'decided and not done' },
+  /* 149 */ { kind: 'where', file, line: 440, column: 24, text: 'done and made.epoch > 0' },
+  /* 150 */ { kind: 'assign', file, line: 446, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 151 */ { kind: 'assign', file, line: 461, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 152 */ { kind: 'assign', file, line: 462, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 173 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 176 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 177 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 179 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 186 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 187 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 188 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 189 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 190 */ { kind: 'assign', file, line: 195, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 191 */ { kind: 'assign', file, line: 196, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 192 */ { kind: 'assign', file, line: 217, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 193 */ { kind: 'assign', file, line: 219, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 194 */ { kind: 'assign', file, line: 220, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 195 */ { kind: 'assign', file, line: 221, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 196 */ { kind: 'assign', file, line: 222, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 197 */ { kind: 'assign', file, line: 223, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 198 */ { kind: 'assign', file, line: 224, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 199 */ { kind: 'assign', file, line: 225, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 200 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 201 */ { kind: 'assign', file, line: 227, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 202 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
+  /* 203 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 204 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 205 */ { kind: 'if', file, line: 240, column: 8, text: 'diskCondition != Healthy' },
+  /* 206 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
+  /* 207 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
+  /* 208 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 209 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
+  /* 210 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 211 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 212 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 213 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 214 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
+  /* 215 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
+  /* 216 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 217 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 218 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 219 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
+  /* 220 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 221 */ { kind: 'where', file, line: 282, column: 34, text: 'ring == synced' },
+  /* 222 */ { kind: 'assign', file, line: 282, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 223 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
+  /* 224 */ { kind: 'where', file, line: 284, column: 39, text: 'ring == synced' },
+  /* 225 */ { kind: 'assign', file, line: 284, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 226 */ { kind: 'where', file, line: 285, column: 36, text: 'ring == synced' },
+  /* 227 */ { kind: 'assign', file, line: 285, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 228 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 229 */ { kind: 'assign', file, line: 287, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 230 */ { kind: 'where', file, line: 288, column: 44, text: 'phase == Accepting' },
+  /* 231 */ { kind: 'where', file, line: 289, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 232 */ { kind: 'where', file, line: 290, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 233 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 234 */ { kind: 'where', file, line: 292, column: 40, text: 'ring == synced' },
+  /* 235 */ { kind: 'if', file, line: 301, column: 8, text: 'phase == Syncing' },
+  /* 236 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 237 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
+  /* 238 */ { kind: 'if', file, line: 307, column: 8, text: 'writable' },
+  /* 239 */ { kind: 'assign', file, line: 307, column: 19, text: 'served := true', field: 'served' },
+  /* 240 */ { kind: 'when', file, line: 333, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 241 */ { kind: 'if', file, line: 334, column: 8, text: 'order == RequestShutdown' },
+  /* 242 */ { kind: 'assign', file, line: 335, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 243 */ { kind: 'assign', file, line: 336, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 244 */ { kind: 'if', file, line: 337, column: 10, text: 'wantsCib' },
+  /* 245 */ { kind: 'if', file, line: 339, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 246 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 247 */ { kind: 'if', file, line: 345, column: 8, text: 'phase == Accepting' },
+  /* 248 */ { kind: 'if', file, line: 345, column: 50, text: 'isPerishable(order)' },
+  /* 249 */ { kind: 'assign', file, line: 350, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -3080,6 +3123,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'isWitness', shape: { kind: 'bool' }, durable: false },
     { name: 'isLeaving', shape: { kind: 'bool' }, durable: false },
     { name: 'heirs', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'overriddenOn', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
     { name: 'claims', shape: { kind: 'map', key: { kind: 'node' }, of: ClaimShape }, durable: false },
     { name: 'ringVerdict', shape: RingVerdictShape, durable: false },
   ],

@@ -19,7 +19,8 @@ use cluster/identity: textual
 
 /// A member's account of itself. It `hasState` unless its folder was empty and it has not had the newest CIB since. `heirs` is empty if
 /// it does not know them. A witness makes no claim if, by its own `tally`, the absent nodes cannot act.
-type Claim = { hasState: bool, isWitness: bool, heirs: set<Node>, tally: Tally }
+/// `overriddenOn` is the ring on which an operator has ended a wait, until all nodes have met again.
+type Claim = { hasState: bool, isWitness: bool, heirs: set<Node>, tally: Tally, overriddenOn: int? = None }
 
 /// `nodes` are the ring nodes of the CIB that the members have chosen. `isFounding`: none of them has had a CIB before.
 type Partition = {
@@ -66,16 +67,21 @@ fn couldActWithout(some: set<Node>, nodes: set<Node>, tally: Tally, ignoresQuoru
 fn isDispensable(some: set<Node>, p: Partition): bool =
   exists _, claim in p.claims: couldActWithout(some, p.nodes, claim.tally, p.ignoresQuorum)
 
-/// The heirs of some member, if all of them are here and know of no other.
-fn gatheredHeirs(p: Partition): set<Node>? =
-  first(
-    [
-      claim.heirs
-      for _, claim in p.claims
-      where claim.heirs != {}
-        and forall n in claim.heirs: n in p.claims and p.claims[n].heirs != {} and p.claims[n].heirs subset claim.heirs
-    ]
-  )
+/// Whether all heirs of a member are here, and know of no other.
+fn areGathered(heirs: set<Node>, claims: map<Node, Claim>): bool =
+  heirs != {} and forall n in heirs: n in claims and claims[n].heirs != {} and claims[n].heirs subset heirs
+
+/// The members that have changed the CIB since an override. The operator has given up the changes of the others, whose rings may well
+/// have had higher numbers. `madeOn` has the ring of each member's last change.
+fn prevailing(claims: map<Node, Claim>, madeOn: map<Node, int>): set<Node> {
+  var found: set<Node> = {}
+  for n, claim in claims & keys(madeOn) {
+    if claim.overriddenOn is Some(seq) and madeOn[n] > seq and areGathered(claim.heirs, claims) {
+      found := found + claim.heirs
+    }
+  }
+  return found
+}
 
 fn hasNewest(p: Partition): bool {
   let holders = p.members - { n for n, claim in p.claims where not claim.hasState }
@@ -90,7 +96,9 @@ fn hasNewest(p: Partition): bool {
 }
 
 fn verdictOn(p: Partition): RingVerdict {
-  if p.isFounding or gatheredHeirs(p) != None { return unchallenged }
+  if p.isFounding or exists _, claim in p.claims: areGathered(claim.heirs, p.claims) {
+    return unchallenged
+  }
   var heirs = p.nodes
   let isContested = isDispensable(p.members, p)
   if isContested and p.members subset keys(p.claims) and forall _, claim in p.claims: claim.heirs != {} {

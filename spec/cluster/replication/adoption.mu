@@ -47,6 +47,7 @@ part of Replicator {
     }
     judgeRing(ringNodesOf(given.cluster), strangers)
     adoptCommitState()
+    claims := {}
     for one in discarded { emit Discarded(configuration: one) }
     if discarded != [] {
       emit Announce(msg: ConflictReport(revisions: [d.lineage[0] for d in discarded]))

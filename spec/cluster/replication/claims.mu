@@ -7,7 +7,7 @@ use totem/types: RenewRing
 use policy/unpack/options: usesUnfencing
 use votequorum/messages: AuthorityChanged, SetExpectedVotes
 use cluster/authority: Authority, Claim, Partition, RingVerdict, authorityOf, couldActWithout, ignoresQuorum,
-  unchallenged, verdictOn
+  prevailing, unchallenged, verdictOn
 use cluster/messages: Announce, ringNodesOf
 use cluster/previous-release: knowsAuthority
 use cluster/revisions: Revision, older
@@ -26,6 +26,7 @@ part of Replicator {
     /// This node has asked to shut down. The others may have recorded its shutdown, and would then not fence it.
     isLeaving: bool = false
     heirs: set<Node> = {}
+    overriddenOn: int? = None
     /// The members' claims on this ring, until it has chosen its configuration.
     claims: map<Node, Claim> = {}
     /// Its `absentHeirs` lose each node that is found to be down.
@@ -56,8 +57,19 @@ part of Replicator {
   }
 
   routine offerClaim() {
-    when ringVotes is Some(tally) and (not isWitness or areDispensable(replicas)) else "it would change no verdict"
-    emit Announce(msg: Claimed(ring: synced, claim: Claim(hasState: not lacksState, isWitness, heirs, tally)))
+    when ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)
+      else "it would change no verdict"
+    emit Announce(
+      msg: Claimed(ring: synced, claim: Claim(hasState: not lacksState, isWitness, heirs, tally, overriddenOn))
+    )
+  }
+
+  fn overrides(): set<int> = { claim.overriddenOn ?? 0 for _, claim in claims where claim.overriddenOn != None }
+  /// The members whose revisions an override has made void.
+  fn overruled(): set<Node> {
+    let madeOn = { n: one.revision.ring.seq for n, one in commitOffers - outsiders where one.revision.epoch > 0 }
+    let winners = if knowsAuthority(protocol) then prevailing(claims, madeOn) else {}
+    return if winners == {} then {} else replicas - winners
   }
 
   /// Runs when the ring has chosen its configuration. The `strangers` have come with a CIB of another origin, so their claims are void.
@@ -77,7 +89,7 @@ part of Replicator {
       claims: if knowsAuthority(protocol) then claims else {}
     )
     ringVerdict := verdictOn(partition)
-    claims := {}
+    overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])
     // The newcomers can gain authority only after this node's report, and so after this.
     if ringVerdict.hasNewest and (hasQuorum or ignores()) {
       lacksState := false
@@ -120,6 +132,7 @@ part of Replicator {
   }
   routine overrideWait(from: Node) {
     lacksState := false
+    overriddenOn := Some(synced.seq)
     setHeirs(replicas)
     ringVerdict.absentHeirs := {}
     if from == self { emit RenewRing }

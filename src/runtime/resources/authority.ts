@@ -1,6 +1,7 @@
 /* Reports the decisions of `spec/cluster/authority.mu` to the operator. */
 import { ignoresQuorum } from '../../../gen/cluster/authority.ts'
 import { ringNodesOf } from '../../../gen/cluster/messages.ts'
+import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -24,6 +25,16 @@ export function outdatedNotes(node: Node, state: NodeState): string[] {
   ]
 }
 
+function isFencing(node: Node, state: NodeState, id: NodeId): boolean {
+  return machineState(node, state, 'Controller')?.fencing.has(id) === true
+}
+
+/** Whether the changes of the CIB wait for a fencing that the cluster does not attempt, as in maintenance mode. */
+export function awaitsOperator(node: Node, state: NodeState): boolean {
+  const verdict = machineState(node, state, 'Replicator')?.ringVerdict
+  return verdict?.isContested === true && verdict.absentHeirs.items.some(id => !isFencing(node, state, id))
+}
+
 /** Why the changes of the CIB wait. */
 export function rivalNotes(node: Node, state: NodeState): string[] {
   const replicator = machineState(node, state, 'Replicator')
@@ -31,8 +42,9 @@ export function rivalNotes(node: Node, state: NodeState): string[] {
   if (!cluster || !replicator?.writable || !replicator.ringVerdict.isContested) return []
   return replicator.ringVerdict.absentHeirs.items.map(id => {
     const name = nameIn(cluster, id)
+    const remedy = isFencing(node, state, id) ? '' : `The cluster is not fencing it now, so start it, or run: muster fence reboot ${shellWord(name)}. `
     return (
-      `Changes of the CIB wait until ${name} has been fenced, because it could have quorum too. ` +
+      `Changes of the CIB wait until ${name} has been fenced, because it could have quorum too. ${remedy}` +
       `If you have made sure that it is off: muster fence confirm ${shellWord(name)}`
     )
   })

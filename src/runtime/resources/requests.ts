@@ -21,7 +21,7 @@ import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { quorumAdvice } from '../protocol/operator-requests.ts'
 import type { Request, ResourceRequest } from '../protocol/request.ts'
-import { outdatedNotes, rivalNotes } from './authority.ts'
+import { awaitsOperator, outdatedNotes, rivalNotes } from './authority.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
@@ -114,7 +114,7 @@ export function createRequests(
       const ms = Math.min(stableRingMs, timeoutMs - waitedMs)
       done = await awaitWithTimeout(system.clock, ms, answer)
       waitedMs += ms
-      if (done === undefined && !('ticket' in fields) && hasRing())
+      if (done === undefined && !('ticket' in fields) && hasRing() && !(kind === 'Revise' && awaitsOperator(node, state())))
         timeoutMs = Math.max(timeoutMs, Math.min(waitedMs + patience(), slowMembersMs))
     }
     waiting.delete(id)

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { factsOf } from './cib.ts'
 import { runSchedule } from './run.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { request } from './system.ts'
 import { pair } from './testing/pair.ts'
 
 const spec = await shippedSpec()
@@ -57,4 +58,22 @@ test('an outdated node and an empty folder wait for the node that has the change
   ]
   expect(await play(trio, faults)).toMatchObject({ violated: undefined, done: [1] })
   expect((await play(trio, faults, await mutant('EmptyFolderVouches'))).violated).toMatch(/neverMissed|valueKept/)
+})
+
+test('the changes after an override outlast the return of a node with a later ring', async () => {
+  const faults = [
+    fault(15_000, 'sigterm', 'a2', 45_000),
+    fault(20_000, 'kill', 'a1', 1000),
+    edit(50_000, 'a1'),
+    fault(55_000, 'power-off', 'a1', 70_000),
+    edit(110_000, 'a2'),
+  ]
+  const observe = world =>
+    world.clock.at(75_000, () => request(world, world.machines[1], 'node', { do: 'set-expected', votes: 2 }))
+  const lines = []
+  const trial = { spec, setup: withDevice, facts: withDevice.sites.map(factsOf), seed: 1, observe }
+  const { violation } = await runSchedule(trial, faults, line => lines.push(line))
+  expect(violation).toBeUndefined()
+  const [, kept, lost] = /a1: CIB synchronised: epoch 1 \(ring 2\.(\w+)\) replaces epoch 1 \(ring 1\.(\w+)\)/.exec(lines.join('\n'))
+  expect(Number.parseInt(lost, 16)).toBeGreaterThan(Number.parseInt(kept, 16))
 })

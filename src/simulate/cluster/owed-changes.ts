@@ -1,6 +1,6 @@
 /* Decides from outside whether a site still owes its acknowledged changes. src/docs/reference/excuses.md has the reasons. */
 
-import type { Announce } from '../../../gen/cluster/messages.ts'
+import { type Announce, ringNodesOf } from '../../../gen/cluster/messages.ts'
 import type { Acknowledged, InForce } from '../../../gen/cluster/properties.ts'
 import { isFencingEnabled } from '../../../gen/cluster/gate/limits.ts'
 import { ignoresQuorum } from '../../../gen/cluster/authority.ts'
@@ -71,7 +71,9 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
   function mayWait(machine: Machine): boolean {
     const site = machine.site as Site
     const members = site.machines.filter(one => membersAt(machine)?.has(one.nodeid))
-    if (members.length === site.machines.length) return false
+    const cluster = clusterAt(machine)
+    const known = [...site.machines.map(one => one.nodeid), ...(cluster ? ringNodesOf(cluster) : [])]
+    if (known.every(id => membersAt(machine)?.has(id))) return false
     // The members may then have the CIBs of two clusters.
     if (excused.has(site)) return true
     const hasWitness = members.some(({ processes }) => {
