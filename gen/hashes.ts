@@ -91,11 +91,11 @@ export const $hashes = {
   'cluster/models/watchdog.WatchdogChip': '00fa2a4445e6727e0e38978817effed195e0f5f1ad2aa5e8822f4171be4a6be9',
   'cluster/models/whole-transitions.WholeTransitions':
     '099119e0a80c4213367a5d0589d390fb04158dd7b760bbf8ce7288ff33d3ef77',
-  'cluster/models/withdrawals.DelayedAgent': '8d8e943340b23bbfc7a3b11065785d8e54c9fbe0226909f4a6d3de3134c41583',
-  'cluster/models/withdrawals.BeginsWithQuorum': 'df938aab2c11d8ea518a3a4280595693f6a3c1729725f7c8baeced6141f29437',
-  'cluster/models/withdrawals.BeginsWithLease': '14c034e8daa05c82f8f1415e7d916de3a628a4fbf6195f0ec7a7fe2f51a6a1b4',
+  'cluster/models/withdrawals.DelayedAgent': '7b3bf33d26baa8f51521907f14cd498801eb586f0a7c443d654eefb496e5a3dc',
+  'cluster/models/withdrawals.BeginsWithQuorum': 'e427adf4956633b232912c1fa075e1a9601c495e3b7bc10537c203c8f62fbf7d',
+  'cluster/models/withdrawals.BeginsWithLease': 'de4af0e4f15ae63d28df9fa5223012421e8a808e10a4181f93d47adcd5ae5670',
   'cluster/models/withdrawals.BeginsWithParentsLease':
-    'a3bf194a50852f3a61435d4c760b8006043302ecf43f277ed86bc4b3f4c6405e',
+    'c773f133192c207b5fc5b395a57b9995cea2ebab79b38f62ff1de884cfea6e64',
   'cluster/models/world.FragileDisk': 'c471583a328a02a122b4a920dc4abff52543363784e651db66e59101915db998',
   'cluster/models/world.Trials': '0678510a20cf9294fc3a2414c10c56ab8973b96b91cae5de6efce07472faa44e',
   'cluster/models/world.Console': '2f5376ec7dd6732edb42d889ef062a9dedb29df4cdfa1a70b850252aab0521b3',

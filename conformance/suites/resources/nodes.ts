@@ -40,6 +40,8 @@ export interface Snapshot extends ResourcesStatus {
 }
 
 interface NodesOptions {
+  /** Further options of the ring nodes. */
+  readonly options?: readonly string[]
   readonly folder: string
   /** Nodes have the addresses 127.95.NET.1 to 4. */
   readonly net: number
@@ -53,7 +55,7 @@ interface NodesOptions {
 
 const timeoutMs = 60_000
 
-export async function startNodes({ folder, net, cib, dynamic, onSatellites, onFenced }: NodesOptions): Promise<Nodes> {
+export async function startNodes({ folder, net, cib, dynamic, onSatellites, onFenced, options = [] }: NodesOptions): Promise<Nodes> {
   mkdirSync(folder, { recursive: true })
   const [config, file] = [path.join(folder, 'corosync.conf'), path.join(folder, 'cib.xml')]
   const conf = { ...(await corosyncConf(net)), ...(dynamic && { dynamic }) }
@@ -77,7 +79,7 @@ export async function startNodes({ folder, net, cib, dynamic, onSatellites, onFe
       folder: path.join(folder, `node-${i + 1}`),
       trace: trace(i + 1),
       seed: i + 1,
-      ...(onSatellites && name !== hub ? { verb: 'satellite', more: ['--resources'] } : { more: ['--cib', file] }),
+      ...(onSatellites && name !== hub ? { verb: 'satellite', more: ['--resources'] } : { more: ['--cib', file, ...options] }),
       startLimit: 120_000,
       stopLimit: 30_000,
       rebooted: () => undefined,

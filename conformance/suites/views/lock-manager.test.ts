@@ -14,12 +14,15 @@ const page = readFileSync(path.join(packageRoot(), 'src/docs/run/applications.md
 const example = /```js\n(import \{ connectViews, listNodes \}[\s\S]*?)```/.exec(page)[1]
 const until = condition => expect.poll(condition, { timeout: 60_000 }).toBe(true)
 
-async function cluster(net) {
+const early = ['--early-views']
+
+async function cluster(net, options) {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lock-'))
   const parameters = { pcmk_host_list: 'alpha beta gamma', pcmk_delay_base: '6s' }
   const nodes = await startNodes({
     folder,
     net,
+    options,
     cib: cibOf({}, [{ id: 'power', agent: 'stonith:fence_muster', parameters }]),
   })
   onTestFinished(async () => {
@@ -37,11 +40,14 @@ function startExample(text, socket, id, writers) {
   onTestFinished(() => void child.kill())
 }
 
+const withoutWait = example.replace('client.fenced(nodes)', 'Promise.resolve()')
+
 test.each([
-  ['has one writer', 31, example, true],
-  ['has two without its wait', 32, example.replace('client.fenced(nodes)', 'Promise.resolve()'), false],
-])("while a hung daemon awaits a slow fence device, the manual's lock manager %s", async (_, net, text, isSafe) => {
-  const { nodes, socketOf } = await cluster(net)
+  ['has one writer with early views', 31, example, early, true],
+  ['has two without its wait', 32, withoutWait, early, false],
+  ['needs no wait of its own by default', 34, withoutWait, [], true],
+])("while a hung daemon awaits a slow fence device, the manual's lock manager %s", async (_, net, text, options, isSafe) => {
+  const { nodes, socketOf } = await cluster(net, options)
   const writers = []
   startExample(text, socketOf(1), 1, writers)
   await until(() => writers.length > 0)
@@ -55,7 +61,7 @@ test.each([
 })
 
 test('the survivors learn why a member has left, and when its node is fenced', async () => {
-  const { nodes, socketOf } = await cluster(33)
+  const { nodes, socketOf } = await cluster(33, early)
   const events = []
   const join = async (id, onEvent = () => undefined) => {
     const client = await connectViews({ socket: socketOf(id), onEvent })

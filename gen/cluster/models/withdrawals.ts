@@ -165,14 +165,14 @@ const settingsOfDelayedAgent: Settings<DelayedAgentConfig> = {
 }
 
 const sitesOfDelayedAgent: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task != taskMonitor' },
-  /* 1 */ { kind: 'assign', file, line: 58, column: 7, text: 'found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk', field: 'found' },
-  /* 2 */ { kind: 'if', file, line: 37, column: 8, text: 'isWithdrawable(job.task)' },
-  /* 3 */ { kind: 'assign', file, line: 38, column: 7, text: 'delayed := Some(job)', field: 'delayed' },
-  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'delayed is Some(job)', reason: 'no call waits' },
-  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'delayed := None', field: 'delayed' },
-  /* 6 */ { kind: 'assign', file, line: 52, column: 5, text: 'delayed := None', field: 'delayed' },
-  /* 7 */ { kind: 'assign', file, line: 53, column: 5, text: 'wasDropped := true', field: 'wasDropped' },
+  /* 0 */ { kind: 'if', file, line: 58, column: 8, text: 'job.task != taskMonitor' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 7, text: 'found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk', field: 'found' },
+  /* 2 */ { kind: 'if', file, line: 38, column: 8, text: 'isWithdrawable(job.task)' },
+  /* 3 */ { kind: 'assign', file, line: 39, column: 7, text: 'delayed := Some(job)', field: 'delayed' },
+  /* 4 */ { kind: 'when', file, line: 46, column: 10, text: 'delayed is Some(job)', reason: 'no call waits' },
+  /* 5 */ { kind: 'assign', file, line: 47, column: 5, text: 'delayed := None', field: 'delayed' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 5, text: 'delayed := None', field: 'delayed' },
+  /* 7 */ { kind: 'assign', file, line: 54, column: 5, text: 'wasDropped := true', field: 'wasDropped' },
 ]
 
 const rulesOfDelayedAgent: Rules<DelayedAgentConfig, DelayedAgentState> = {
@@ -270,8 +270,8 @@ const settingsOfBeginsWithQuorum: Settings<BeginsWithQuorumConfig> = {
 }
 
 const sitesOfBeginsWithQuorum: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 70, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 72, column: 51, text: 'node in quorate' },
+  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 73, column: 51, text: 'node in quorate' },
 ]
 
 const rulesOfBeginsWithQuorum: Rules<BeginsWithQuorumConfig, BeginsWithQuorumState> = {
@@ -374,13 +374,13 @@ const settingsOfBeginsWithLease: Settings<BeginsWithLeaseConfig> = {
 }
 
 const sitesOfBeginsWithLease: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 81, column: 8, text: 'order is LeaseTicket(_, _, _)' },
-  /* 1 */ { kind: 'assign', file, line: 81, column: 40, text: 'entitled := entitled + { node }', field: 'entitled' },
-  /* 2 */ { kind: 'if', file, line: 82, column: 8, text: 'order is SetTicket(_, false, _)' },
-  /* 3 */ { kind: 'assign', file, line: 82, column: 42, text: 'entitled := entitled - { node }', field: 'entitled' },
-  /* 4 */ { kind: 'assign', file, line: 84, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
-  /* 5 */ { kind: 'assign', file, line: 85, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
-  /* 6 */ { kind: 'assert', file, line: 86, column: 50, text: 'node in entitled' },
+  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'order is LeaseTicket(_, _, _)' },
+  /* 1 */ { kind: 'assign', file, line: 82, column: 40, text: 'entitled := entitled + { node }', field: 'entitled' },
+  /* 2 */ { kind: 'if', file, line: 83, column: 8, text: 'order is SetTicket(_, false, _)' },
+  /* 3 */ { kind: 'assign', file, line: 83, column: 42, text: 'entitled := entitled - { node }', field: 'entitled' },
+  /* 4 */ { kind: 'assign', file, line: 85, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
+  /* 5 */ { kind: 'assign', file, line: 86, column: 29, text: 'entitled := entitled - { node }', field: 'entitled' },
+  /* 6 */ { kind: 'assert', file, line: 87, column: 50, text: 'node in entitled' },
 ]
 
 const rulesOfBeginsWithLease: Rules<BeginsWithLeaseConfig, BeginsWithLeaseState> = {
@@ -483,10 +483,10 @@ const settingsOfBeginsWithParentsLease: Settings<BeginsWithParentsLeaseConfig> =
 }
 
 const sitesOfBeginsWithParentsLease: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 160, column: 36, text: 'isEntitled := order is LeaseTicket(_, _, _)', field: 'isEntitled' },
-  /* 1 */ { kind: 'assign', file, line: 161, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
-  /* 2 */ { kind: 'assign', file, line: 162, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
-  /* 3 */ { kind: 'assert', file, line: 163, column: 50, text: 'isEntitled' },
+  /* 0 */ { kind: 'assign', file, line: 161, column: 36, text: 'isEntitled := order is LeaseTicket(_, _, _)', field: 'isEntitled' },
+  /* 1 */ { kind: 'assign', file, line: 162, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
+  /* 2 */ { kind: 'assign', file, line: 163, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
+  /* 3 */ { kind: 'assert', file, line: 164, column: 50, text: 'isEntitled' },
 ]
 
 const rulesOfBeginsWithParentsLease: Rules<BeginsWithParentsLeaseConfig, BeginsWithParentsLeaseState> = {

@@ -2,6 +2,7 @@
 
 use totem/clock: ClockStepped
 use votequorum/messages: QuorumChanged
+use cluster/properties: NoFailedPlan
 use cluster/agent-order: isWithdrawable
 use cluster/controller: Controller
 use cluster/executor: Executor
@@ -112,7 +113,7 @@ model WaitingStartLosesQuorum of WithdrawalRules {
   world {
     operator Revote at members <= 2
   }
-  monitors BeginsWithQuorum
+  monitors BeginsWithQuorum, NoFailedPlan
   always eventually resumes: 1.Controller.quorate implies 1.found == exitPromoted
   sometimes withdrawn: 1.wasDropped
   expect holds, distinct 451
@@ -134,7 +135,7 @@ model WaitingStartLosesLease of WithdrawalRules {
     operator Command(wish in { Lease, Revoke }) at members <= 2
     operator StepClock at members <= 1
   }
-  monitors BeginsWithLease
+  monitors BeginsWithLease, NoFailedPlan
   sometimes withdrawn: 1.wasDropped
   sometimes startsLater: 1.wasDropped and 1.found == exitOk
   expect holds, distinct 6_136
@@ -147,7 +148,7 @@ model WaitingStartInPair of WithdrawalRules {
     operator Command(wish in { Lease }) at { 2 } <= 1
     operator Revote at { 1 } <= 1
   }
-  monitors BeginsWithQuorum, BeginsWithLease
+  monitors BeginsWithQuorum, BeginsWithLease, NoFailedPlan
   sometimes withdrawn: 1.wasDropped
   expect holds, distinct 51_280
 }
@@ -181,7 +182,7 @@ model WaitingStartOnSatellite {
     operator Command(wish in { Lease, Revoke }) at members <= 2
     operator StepClock at members <= 1
   }
-  monitors BeginsWithParentsLease
+  monitors BeginsWithParentsLease, NoFailedPlan
   fair weak deliver, timers
   always nothingFails: 1.RemoteExecutor.own.failures == []
   always eventually settles: forall m in members: m.Controller.idle

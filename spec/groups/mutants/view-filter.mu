@@ -60,7 +60,9 @@ mutant DoesNotWaitForQuorum of ViewFilter on Views3 {
 
 /// A restarted process is mistaken for its previous incarnation.
 mutant IgnoresIncarnation of ViewFilter on Late2Resets {
-  change `if get(coming.members, self) == Some(f.incarnation) {` to `if self in keys(coming.members) {`
+  change `let included = get(coming.members, self) == Some(filters[group].incarnation)
+    if included {` to `let included = self in keys(coming.members)
+    if included {`
   caught by itself
 }
 
@@ -133,7 +135,7 @@ mutant SaysWhileBlocked of ViewFilter on Views3Says {
 
 /// The pending messages of an evicted process are dropped without a report.
 mutant LosesInSilence of ViewFilter on Views3Says {
-  change `if filters[group].pending != [] { emit Dropped(bodies: filters[group].pending, group) }` to ``
+  change `if filters[group].pending != [] {` to `if false {`
   caught by nothingLost
 }
 

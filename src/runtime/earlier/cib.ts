@@ -21,6 +21,7 @@ export function withCurrentCib(stored: Stored, texts: CibTexts): Stored | string
   return {
     ...now,
     CibStore: { ...now.CibStore, recordedHome, recordedCommit, recordedNames },
+    Replicator: { lacksState: false, ...now.Replicator },
     Controller: { deletions: [], ...now.Controller },
     Leases: { managedTickets: [], ...now.Leases },
     FenceScheduler: { storedCalls: [], ...now.FenceScheduler },
