@@ -1578,7 +1578,8 @@ function confirmHome(x: ReplicatorWork): void {
     // such a machine has yet to be fenced
     if (!x.asked(
       9,
-      !meets(keysOf(state.witnessed), keysOf(displaced(mappingOf(configuration(x).cluster), ownFile(x, own).names))),
+      size(state.witnessed) === 0 ||
+        !meets(keysOf(state.witnessed), keysOf(displaced(mappingOf(configuration(x).cluster), ownFile(x, own).names))),
     )) return
     recordHome(x)
   } else {}
@@ -1620,8 +1621,8 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
         ? differing
         : keepPairs(
             keepKeys(differing, keysOf(state.names)),
-            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:120:67').unnamed &&
-              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:120:88').name === name2,
+            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:121:67').unnamed &&
+              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:121:88').name === name2,
           ),
     )
   } else {}
@@ -1714,7 +1715,7 @@ function admitMembers(x: ReplicatorWork): boolean {
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:186:20',
+      'spec/cluster/replication/introductions.mu:187:20',
     )
     state.outsiders = x.wrote(
       36,
@@ -1732,7 +1733,7 @@ function admitMembers(x: ReplicatorWork): boolean {
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:188:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:189:45'),
         }),
       ),
     )
@@ -2526,11 +2527,11 @@ function identifies({ state }: ReplicatorReading): boolean {
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:197:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:198:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:197:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:197:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:198:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:198:101'),
       ))
 }
 
@@ -2540,13 +2541,13 @@ function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
  */
 function strangersTo(x: ReplicatorReading, sender: NodeId, given2: Configuration): SortedSet<NodeId> {
   const { state } = x
-  if (itemAt(given2.lineage, 0, 'spec/cluster/replication/introductions.mu:202:8').ring.seq === 0) {
+  if (itemAt(given2.lineage, 0, 'spec/cluster/replication/introductions.mu:203:8').ring.seq === 0) {
     return state.replicas
   }
   if (!identifies(x)) {
     return emptySet<NodeId>()
   }
-  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:204:18').cluster
+  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:205:18').cluster
   return union(
     state.outsiders,
     setOf<NodeId>(
@@ -2832,46 +2833,46 @@ const sitesOfReplicator: readonly Site[] = [
   /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 130, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
   /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 98, column: 10, text: 'description is Some(own) and established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
   /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 98, column: 39, text: 'established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
-  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 100, column: 10, text: 'not keys(witnessed) meets keys(displaced(mappingOf(configuration().cluster), ownFile(own).names))', reason: 'such a machine has yet to be fenced' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 11 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 13 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 110, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 5, text: 'keptNames := now', field: 'keptNames' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 116, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 5, text: 'names := {}', field: 'names' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 5, text: 'presumed := {}', field: 'presumed' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 23 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 163, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 8, text: 'member not in folders' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 165, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 28 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 8, text: 'not identifies()' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 183, column: 10, text: 'self in rejected' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 184, column: 10, text: 'rejected != {}' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 185, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 187, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 189, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 191, column: 8, text: 'wantsCib' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 213, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or kin == {} or isKnown' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 216, column: 5, text: 'presumed := displaced(mappingOf(given.cluster), names) - keys(kin)', field: 'presumed' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 218, column: 8, text: 'self in presumed' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
-  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 266, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 268, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 283, column: 8, text: 'now != given' },
-  /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 303, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 100, column: 10, text: 'witnessed == {} or not keys(witnessed) meets keys(displaced(mappingOf(configuration().cluster), ownFile(own).names))', reason: 'such a machine has yet to be fenced' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 13 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 112, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 117, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 5, text: 'names := {}', field: 'names' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 5, text: 'presumed := {}', field: 'presumed' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 153, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 23 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 156, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 165, column: 8, text: 'member not in folders' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 28 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 171, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'not identifies()' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 178, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 184, column: 10, text: 'self in rejected' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 185, column: 10, text: 'rejected != {}' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 186, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 189, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 190, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 8, text: 'wantsCib' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 214, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or kin == {} or isKnown' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 217, column: 5, text: 'presumed := displaced(mappingOf(given.cluster), names) - keys(kin)', field: 'presumed' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 8, text: 'self in presumed' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 220, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
+  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 268, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 269, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 284, column: 8, text: 'now != given' },
+  /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 304, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
   /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 57, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 58, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
@@ -2996,7 +2997,7 @@ const sitesOfReplicator: readonly Site[] = [
   /* 170 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
   /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
   /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 173 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 173 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
   /* 174 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
   /* 175 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
   /* 176 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },

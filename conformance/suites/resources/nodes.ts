@@ -55,7 +55,15 @@ interface NodesOptions {
 
 const timeoutMs = 60_000
 
-export async function startNodes({ folder, net, cib, dynamic, onSatellites, onFenced, options = [] }: NodesOptions): Promise<Nodes> {
+export async function startNodes({
+  folder,
+  net,
+  cib,
+  dynamic,
+  onSatellites,
+  onFenced,
+  options = [],
+}: NodesOptions): Promise<Nodes> {
   mkdirSync(folder, { recursive: true })
   const [config, file] = [path.join(folder, 'corosync.conf'), path.join(folder, 'cib.xml')]
   const conf = { ...(await corosyncConf(net)), ...(dynamic && { dynamic }) }
@@ -79,7 +87,9 @@ export async function startNodes({ folder, net, cib, dynamic, onSatellites, onFe
       folder: path.join(folder, `node-${i + 1}`),
       trace: trace(i + 1),
       seed: i + 1,
-      ...(onSatellites && name !== hub ? { verb: 'satellite', more: ['--resources'] } : { more: ['--cib', file, ...options] }),
+      ...(onSatellites && name !== hub
+        ? { verb: 'satellite', more: ['--resources'] }
+        : { more: ['--cib', file, ...options] }),
       startLimit: 120_000,
       stopLimit: 30_000,
       rebooted: () => undefined,

@@ -46,19 +46,22 @@ test.each([
   ['has one writer with early views', 31, example, early, true],
   ['has two without its wait', 32, withoutWait, early, false],
   ['needs no wait of its own by default', 34, withoutWait, [], true],
-])("while a hung daemon awaits a slow fence device, the manual's lock manager %s", async (_, net, text, options, isSafe) => {
-  const { nodes, socketOf } = await cluster(net, options)
-  const writers = []
-  startExample(text, socketOf(1), 1, writers)
-  await until(() => writers.length > 0)
-  for (const id of [2, 3]) startExample(text, socketOf(id), id, writers)
-  await sleep(3000)
-  expect(writers).toEqual([1])
-  nodes.node('alpha').pause()
-  await until(() => nodes.logged(/alpha is fenced/) && writers.length > 1)
-  await sleep(1000)
-  expect(writers.length === 2, writers.slice(0, 9).join()).toBe(isSafe)
-})
+])(
+  "while a hung daemon awaits a slow fence device, the manual's lock manager %s",
+  async (_, net, text, options, isSafe) => {
+    const { nodes, socketOf } = await cluster(net, options)
+    const writers = []
+    startExample(text, socketOf(1), 1, writers)
+    await until(() => writers.length > 0)
+    for (const id of [2, 3]) startExample(text, socketOf(id), id, writers)
+    await sleep(3000)
+    expect(writers).toEqual([1])
+    nodes.node('alpha').pause()
+    await until(() => nodes.logged(/alpha is fenced/) && writers.length > 1)
+    await sleep(1000)
+    expect(writers.length === 2, writers.slice(0, 9).join()).toBe(isSafe)
+  },
+)
 
 test('the survivors learn why a member has left, and when its node is fenced', async () => {
   const { nodes, socketOf } = await cluster(33, early)

@@ -1431,7 +1431,7 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
       listed: config.nodes > 0
         ? config.nodes
         : Math.max(config.all, int(int(2 * config.quorum, '407:76') - 1, '407:76')),
-      fewest: config.tieBreaker === null ? config.quorum : int(config.quorum - 1, '408:70'),
+      fewest: config.tieBreaker === null ? config.quorum : 1,
     }),
   }))
   x.emit(QuorumChanged$({

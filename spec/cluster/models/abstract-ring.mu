@@ -405,7 +405,7 @@ machine RoomPort {
         expected: now.expected,
         tieBreaker: Off,
         listed: if config.nodes > 0 then config.nodes else max(config.all, 2 * config.quorum - 1),
-        fewest: if config.tieBreaker == None then config.quorum else config.quorum - 1
+        fewest: if config.tieBreaker == None then config.quorum else 1
       )
     )
     emit QuorumChanged(now.quorate, members: now.members, total: now.total, quorum: now.quorum, expected: now.expected)

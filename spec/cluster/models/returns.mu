@@ -38,5 +38,5 @@ model CompanionsFenced {
   monitors FencedOnce, NoFailedPlan
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   sometimes oneReturns: 1.idle and 1.replica.cluster.cib.quorate and 1.Controller.members == { 1, 2 } and not 3.up
-  expect holds, distinct 339_639
+  expect holds, distinct 339_941
 }

@@ -137,18 +137,18 @@ scenario "with two_node, both halves of a split fence each other, and the resour
   expect size(ActiveOnce.active[web]) == 1
 }
 
-scenario "with two_node, both halves accept a change, one wins at the merge, and the other is kept" on PairOrphan {
+scenario "with two_node, the changes of both halves wait while neither can fence, and follow each other after the merge" on PairOrphan {
   settle
   run Part(alone: 2) at 3
   settle for 1s
   run Command(wish: Replace) at 1
   run Command(wish: Replace) at 2
   settle for 1s
-  expect 1.replica.cluster.source == "first" and 2.replica.cluster.source == "second"
+  expect forall n in members: n.replica.cluster.source == "" and n.acknowledged == {}
   run Mend at 3
   settle
   expect 1.replica.cluster.source == 2.replica.cluster.source and 1.replica.cluster.source != ""
-  expect exists n in members: n.discarded != []
+  expect forall n in members: n.discarded == [] and Replace in n.acknowledged
 }
 
 scenario "a fenced node that missed a change does not revert it when it returns" on PairReturns {

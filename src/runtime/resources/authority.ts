@@ -42,7 +42,9 @@ export function rivalNotes(node: Node, state: NodeState): string[] {
   if (!cluster || !replicator?.writable || !replicator.ringVerdict.isContested) return []
   return replicator.ringVerdict.absentHeirs.items.map(id => {
     const name = nameIn(cluster, id)
-    const remedy = isFencing(node, state, id) ? '' : `The cluster is not fencing it now, so start it, or run: muster fence reboot ${shellWord(name)}. `
+    const remedy = isFencing(node, state, id)
+      ? ''
+      : `The cluster is not fencing it now, so start it, or run: muster fence reboot ${shellWord(name)}. `
     return (
       `Changes of the CIB wait until ${name} has been fenced, because it could have quorum too. ${remedy}` +
       `If you have made sure that it is off: muster fence confirm ${shellWord(name)}`

@@ -114,7 +114,12 @@ export function createRequests(
       const ms = Math.min(stableRingMs, timeoutMs - waitedMs)
       done = await awaitWithTimeout(system.clock, ms, answer)
       waitedMs += ms
-      if (done === undefined && !('ticket' in fields) && hasRing() && !(kind === 'Revise' && awaitsOperator(node, state())))
+      if (
+        done === undefined &&
+        !('ticket' in fields) &&
+        hasRing() &&
+        !(kind === 'Revise' && awaitsOperator(node, state()))
+      )
         timeoutMs = Math.max(timeoutMs, Math.min(waitedMs + patience(), slowMembersMs))
     }
     waiting.delete(id)

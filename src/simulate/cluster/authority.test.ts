@@ -16,7 +16,9 @@ async function play(setup, faults, machines = spec) {
   const trial = { spec: machines, setup, facts: setup.sites.map(factsOf), seed: 1 }
   const { violation } = await runSchedule(trial, faults, line => lines.push(line))
   const log = lines.join('\n')
-  const done = [...log.matchAll(/operator: mark-(\d+)-set at epoch \d+ on \w+: \{"done":true/g)].map(one => Number(one[1]))
+  const done = [...log.matchAll(/operator: mark-(\d+)-set at epoch \d+ on \w+: \{"done":true/g)].map(one =>
+    Number(one[1]),
+  )
   return { violated: violation?.property, done, waits: [...new Set(log.match(/a\d(?=: This partition waits for)/g))] }
 }
 const mutant = async name => mutatedSpec((await simulatedMutants()).find(one => one.name === name))
@@ -74,6 +76,8 @@ test('the changes after an override outlast the return of a node with a later ri
   const trial = { spec, setup: withDevice, facts: withDevice.sites.map(factsOf), seed: 1, observe }
   const { violation } = await runSchedule(trial, faults, line => lines.push(line))
   expect(violation).toBeUndefined()
-  const [, kept, lost] = /a1: CIB synchronised: epoch 1 \(ring 2\.(\w+)\) replaces epoch 1 \(ring 1\.(\w+)\)/.exec(lines.join('\n'))
+  const [, kept, lost] = /a1: CIB synchronised: epoch 1 \(ring 2\.(\w+)\) replaces epoch 1 \(ring 1\.(\w+)\)/.exec(
+    lines.join('\n'),
+  )
   expect(Number.parseInt(lost, 16)).toBeGreaterThan(Number.parseInt(kept, 16))
 })

@@ -142,7 +142,10 @@ function drawMix(r: Random, setup: Setup, targets: readonly Targets[], duration:
 /** The checks of CIB changes follow each site's own versions, so no whole CIB may change a replicated resource. */
 function editsReplicated({ booth }: Setup, { kind, subject }: Fault): boolean {
   if (!booth?.replicated) return false
-  return kind === 'rollback' || (['replace', 'maintenance'].includes(kind) && [...booth.dependents.keys(), replica].includes(subject ?? ''))
+  return (
+    kind === 'rollback' ||
+    (['replace', 'maintenance'].includes(kind) && [...booth.dependents.keys(), replica].includes(subject ?? ''))
+  )
 }
 
 /** The ban of DRBD's handler is lost if the operator replaces the whole CIB, or with the state folders. */

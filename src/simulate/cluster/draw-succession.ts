@@ -10,7 +10,12 @@ export function drawSuccession(r: Random, { sites: [site], booth }: Setup, durat
   const others = names.filter(one => one !== outdated)
   const at = r.between(6000, Math.max(6000, duration - 30_000))
   const end = at + r.between(8000, 20_000)
-  const away = (name: string, from: number, until: number, kind: 'sigterm' | 'kill' | 'power-off' | 'partition'): Fault => ({
+  const away = (
+    name: string,
+    from: number,
+    until: number,
+    kind: 'sigterm' | 'kill' | 'power-off' | 'partition',
+  ): Fault => ({
     at: from,
     kind,
     on: [name],

@@ -41,7 +41,8 @@ export function whenDue(world: World, faults: readonly Fault[], begin: (fault: F
         clock.at(clock.now(), () => begin(aimed(world, fault, machine)))
   }
   observers.push({
-    handlerFor: ({ machine }, kind) => (kind in triggers || kind === 'BeginCall' ? signal => fire(machine, kind, signal) : undefined),
+    handlerFor: ({ machine }, kind) =>
+      kind in triggers || kind === 'BeginCall' ? signal => fire(machine, kind, signal) : undefined,
   })
 }
 

@@ -42,6 +42,7 @@ export function watchKeptValues(world: World, areOwed: (site: Site) => boolean):
           () => undefined,
         )
     },
-    handlerFor: ({ machine }, kind) => (kind === 'InForce' || kind === 'Reconfigured' ? () => check(machine) : undefined),
+    handlerFor: ({ machine }, kind) =>
+      kind === 'InForce' || kind === 'Reconfigured' ? () => check(machine) : undefined,
   })
 }

@@ -101,7 +101,8 @@ export function runLifeCycle(world: World): LifeCycle {
   function* awaitRelease(old: Machine): Procedure {
     const isRemembered = (by: Machine): boolean => replicatorAt(by)?.witnessed.get(old.nodeid)?.name === old.name
     // The operator does not switch an abandoned machine off before the cluster has decided to do without it.
-    const isUndecided = (): boolean => old === abandoned && old.on && !site.machines.some(one => replicatorAt(one)?.established)
+    const isUndecided = (): boolean =>
+      old === abandoned && old.on && !site.machines.some(one => replicatorAt(one)?.established)
     yield* until(() => !old.processes.has('node') && !site.machines.some(isRemembered) && !isUndecided())
     setPower(world, old, false)
   }

@@ -1,9 +1,9 @@
 /* Decides from outside whether a site still owes its acknowledged changes. src/docs/reference/excuses.md has the reasons. */
 
+import { ignoresQuorum } from '../../../gen/cluster/authority.ts'
+import { isFencingEnabled } from '../../../gen/cluster/gate/limits.ts'
 import { type Announce, ringNodesOf } from '../../../gen/cluster/messages.ts'
 import type { Acknowledged, InForce } from '../../../gen/cluster/properties.ts'
-import { isFencingEnabled } from '../../../gen/cluster/gate/limits.ts'
-import { ignoresQuorum } from '../../../gen/cluster/authority.ts'
 import { clusterAt, membersAt } from './daemon-state.ts'
 import { diskKinds } from './schedule.ts'
 import { hadFault, type Machine, type Process, type Site, type World } from './world.ts'
@@ -31,7 +31,10 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
   }
 
   function acknowledged(machine: Machine, site: Site, { unstored }: Acknowledged): void {
-    copies.set(site, new Set(site.machines.filter(one => membersAt(machine)?.has(one.nodeid) && !unstored.has(one.nodeid))))
+    copies.set(
+      site,
+      new Set(site.machines.filter(one => membersAt(machine)?.has(one.nodeid) && !unstored.has(one.nodeid))),
+    )
   }
 
   function inForce(process: Process, site: Site, { ring, revision }: InForce): void {

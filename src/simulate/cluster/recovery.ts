@@ -41,7 +41,13 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   // `on-fail` and the gate may keep the troubled resource down until the operator has repaired it.
   if (world.setup.troubled && world.faults.size > 0) return true
   if (!overdue && cleansUpTrouble(world, operator)) return false
-  const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site) && !site.machines.some(one => waitsForCib(one) && oracle.mayWait(one))))
+  const sites = world.sites.filter(
+    site =>
+      world.faults.size === 0 ||
+      (canFence(site) &&
+        mustRecover(world, site) &&
+        !site.machines.some(one => waitsForCib(one) && oracle.mayWait(one))),
+  )
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   supplyLostCib(world, operator)
@@ -208,8 +214,7 @@ function checkChanges(world: World, operator: Operator, machine: Machine, areOwe
     if (!resources.has(resource)) continue
     // A resource of the text may stay in maintenance, and hold up the stops of others.
     const mayStay = isDrawn(resource) && resourceStatuses(cluster, []).some(one => one.maintenance)
-    if (areOwed && operator.inStandby(machine) && !mayStay)
-      violate(world, 'staysInStandby', `${name} runs ${resource}`)
+    if (areOwed && operator.inStandby(machine) && !mayStay) violate(world, 'staysInStandby', `${name} runs ${resource}`)
     const primitive = resource.split(':')[0] as string
     const isDeleted = !cluster.cib.resources.items.some(one => one.name === primitive)
     if (isDeleted && isOnlyRemembered(world, machine, primitive)) continue

@@ -135,7 +135,8 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
 
   function orphan(): string | undefined {
     // `recovers` checks that a partition does not wait for its authority without need.
-    if (!world.sites[0]?.machines.some(one => isRunning(one, 'node') && isQuorate(one) && !awaitsAuthority(one))) return undefined
+    if (!world.sites[0]?.machines.some(one => isRunning(one, 'node') && isQuorate(one) && !awaitsAuthority(one)))
+      return undefined
     const found = satellites.find(
       one => isRunning(one, 'node') && !clients.get(one.processes.get('node') as Process)?.quorate,
     )
