@@ -125,6 +125,7 @@ model WaitingStartIsFrozen of WithdrawalRules {
   world {
     operator Revote at members <= 1
   }
+  monitors NoFailedPlan
   always notWithdrawn: not 1.wasDropped
   expect holds, distinct 61
 }
