@@ -219,7 +219,7 @@ export function areGathered(heirs: SortedSet<NodeId>, claims: SortedMap<NodeId, 
 }
 
 /**
- * The members that have changed the CIB since an override. The operator has given up the changes of the others, whose rings may well
+ * The members that have changed the CIB since an override. The operator has accepted the loss of the changes of the others, whose rings may well
  * have had higher numbers. `madeOn` has the ring of each member's last change.
  */
 export function prevailing(claims: SortedMap<NodeId, Claim>, madeOn: SortedMap<NodeId, number>): SortedSet<NodeId> {

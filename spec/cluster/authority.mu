@@ -71,7 +71,7 @@ fn isDispensable(some: set<Node>, p: Partition): bool =
 fn areGathered(heirs: set<Node>, claims: map<Node, Claim>): bool =
   heirs != {} and forall n in heirs: n in claims and claims[n].heirs != {} and claims[n].heirs subset heirs
 
-/// The members that have changed the CIB since an override. The operator has given up the changes of the others, whose rings may well
+/// The members that have changed the CIB since an override. The operator has accepted the loss of the changes of the others, whose rings may well
 /// have had higher numbers. `madeOn` has the ring of each member's last change.
 fn prevailing(claims: map<Node, Claim>, madeOn: map<Node, int>): set<Node> {
   var found: set<Node> = {}
