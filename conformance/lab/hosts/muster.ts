@@ -56,7 +56,8 @@ export function replaceOverSocket(host: Host, cib: string): Promise<boolean> {
 
 /** Overrides the wait of a node that is alone for the absent ones. */
 export function expectOnlyItself(host: Host): Promise<unknown> {
-  return ask(host.file(`${state}/control`), { do: 'set-expected', votes: 1 }, 60_000)
+  const request = { do: 'set-expected', votes: 1 }
+  return ask(host.file(`${state}/control`), request, 60_000)
 }
 
 /** Runs one of Pacemaker's tools in the node, without the cost of starting its client. */
