@@ -170,6 +170,10 @@ export function runLifeCycle(world: World): LifeCycle {
   }
 
   world.observers.push({
+    // Empty folders may found a cluster that has no record of the abandoned machine.
+    stateLost: machine => {
+      if (abandoned && machine.nodeid !== abandoned.nodeid) setPower(world, abandoned, false)
+    },
     started: ({ machine }) => {
       machine.isTurnedAway = false
     },
