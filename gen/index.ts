@@ -216,6 +216,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   CibWriter: () => import('./ticket/models/sites.ts').then(one => one.CibWriter),
   SiteCluster: () => import('./ticket/models/sites.ts').then(one => one.SiteCluster),
   FirstGrant: () => import('./ticket/models/sites.ts').then(one => one.FirstGrant),
+  TimedCluster: () => import('./ticket/models/stop-time.ts').then(one => one.TimedCluster),
   Operator: () => import('./ticket/models/ticket.ts').then(one => one.Operator),
   TicketLaws: () => import('./ticket/properties/captures.ts').then(one => one.TicketLaws),
   GrantsApart: () => import('./ticket/properties/captures.ts').then(one => one.GrantsApart),

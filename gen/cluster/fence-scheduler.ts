@@ -660,10 +660,10 @@ function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
               consentLasts + int(call.timeout * 1, 'spec/cluster/fencer/consent.mu:63:67'),
               'spec/cluster/fencer/consent.mu:63:52',
             ) *
-              11,
+              13,
             'spec/cluster/fencer/consent.mu:63:51',
           ),
-          10,
+          11,
           'spec/cluster/fencer/consent.mu:63:51',
         ),
         'spec/cluster/fencer/consent.mu:63:25',

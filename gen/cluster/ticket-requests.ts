@@ -205,3 +205,16 @@ export function decideByHand(
     })
   }
 }
+
+/**
+ * Whether a change that makes the site slower to stop must have the consent of the ticket's member (`ticket/stop-time`). A member that
+ * is down reads the CIB before it asks for a lease, so it is missed only while the resources may be active.
+ */
+export function needsConsent(
+  isHosted: boolean,
+  isManaged: boolean,
+  grant: Grant | null,
+  vacant: boolean | null,
+): boolean {
+  return isHosted || (grant !== null ? grant.leased : isManaged && vacant !== true)
+}

@@ -80,7 +80,7 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
  *
  * - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).
  * - No other process feeds the device (`WatchdogFedByAnother`).
- * - Clocks and devices drift by at most 4 % (`WatchdogDrifting`).
+ * - Clocks and devices drift by at most a twelfth (`WatchdogDrifting`).
  */
 
 const file = 'spec/cluster/watchdog.mu'
@@ -715,6 +715,7 @@ function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   x.emit(Announce$({ kind: 'Announce', word: ResetWaitDone$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
+/** A wait is longer by a twelfth, because a time service may slew this node's clock by that much. */
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -745,7 +746,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
     if (msg.kind === 'AwaitsReset') {
       const { ring: ring2, node: node2, time } = msg
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '258:69'))
+        x.arm(wait(node2), delay(div(int(time * 13, '259:88'), 12, '259:88'), '259:69'))
         break matched
       }
     }
@@ -754,10 +755,10 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
       if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
         state.waiting = x.wrote(
           20,
-          put(state.waiting, node3, without(valueAt(state.waiting, node3, '260:26'), setOf<NodeId>([from2]))),
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '261:26'), setOf<NodeId>([from2]))),
         )
         // another member may have left this ring, and renewed the lease
-        if (!x.asked(21, size(valueAt(state.waiting, node3, '261:14')) === 0)) return x.refuse(21)
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '262:14')) === 0)) return x.refuse(21)
         state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
         x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
         break matched
@@ -802,7 +803,7 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 const sitesOfWatchdogWitness: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 234, column: 10, text: 'now != covered', reason: 'the value is unchanged' },
   /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 270, column: 5, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(seen, n) ?? 0 }', field: 'deadlines' },
+  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(seen, n) ?? 0 }', field: 'deadlines' },
   /* 3 */ { kind: 'assign', file, line: 209, column: 30, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
   /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
   /* 5 */ { kind: 'assign', file, line: 216, column: 5, text: 'installed := ring', field: 'installed' },
@@ -813,16 +814,16 @@ const sitesOfWatchdogWitness: readonly Site[] = [
   /* 10 */ { kind: 'assign', file, line: 225, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
   /* 11 */ { kind: 'when', file, line: 240, column: 10, text: 'node != self', reason: 'the target is this node' },
   /* 12 */ { kind: 'assign', file, line: 241, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
-  /* 13 */ { kind: 'where', file, line: 248, column: 39, text: 'ring == installed' },
-  /* 14 */ { kind: 'assign', file, line: 250, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 251, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 16 */ { kind: 'where', file, line: 257, column: 35, text: 'done' },
-  /* 17 */ { kind: 'assign', file, line: 257, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 258, column: 48, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 259, column: 39, text: 'ring == installed and node in keys(waiting)' },
-  /* 20 */ { kind: 'assign', file, line: 260, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
-  /* 21 */ { kind: 'when', file, line: 261, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
-  /* 22 */ { kind: 'assign', file, line: 262, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+  /* 13 */ { kind: 'where', file, line: 249, column: 39, text: 'ring == installed' },
+  /* 14 */ { kind: 'assign', file, line: 251, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 252, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 258, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 258, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 259, column: 48, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 260, column: 39, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 261, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 262, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 263, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
 ]
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {

@@ -27,9 +27,16 @@ import {
   CheckEligibilityShape,
   type EligibilityChecked,
   EligibilityCheckedShape,
+  type ModesCompared,
+  ModesComparedShape,
   type Obstacle,
+  ObstacleShape,
   type Renewing,
   RenewingShape,
+  type SiteMeasured,
+  SiteMeasuredShape,
+  type StopNeed,
+  covers,
 } from '../ticket/messages.ts'
 
 /**
@@ -184,6 +191,9 @@ const deadline$ = maker<Named>('kind')
 const recent$ = maker<Named>('kind')
 const probe$ = maker<Named>('kind')
 const report$ = maker<Named>('kind')
+const NotFloating$ = maker<Obstacle>('kind')
+const StopNeed$ = maker<StopNeed>('time', 'holds')
+const StopsTooSlowly$ = maker<Obstacle>('kind', 'need')
 const SurveyCluster$ = maker<SurveyCluster>('kind')
 const KillHandler$ = maker<KillHandler>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
@@ -193,6 +203,7 @@ const EligibilityChecked$ = maker<EligibilityChecked>('kind', 'obstacle', 'avail
 const RunHandler$ = maker<RunHandler>('kind', 'run')
 const Bid$ = maker<Bid>('value', 'failback')
 const NoBid$ = maker<Obstacle>('kind')
+const ModesDiffer$ = maker<Obstacle>('kind')
 const PrerequisiteFailed$ = maker<Obstacle>('kind', 'name')
 const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 
@@ -203,7 +214,7 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 export function isPrincipal(p: Partition): boolean {
   const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
   return p.fencing ||
-    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '45:94')))
+    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '46:94')))
 }
 
 export function canRun(p: Partition): boolean {
@@ -239,6 +250,8 @@ export interface CandidacyConfig {
   readonly reportLife: number
   /** Whether the member (the ticket daemon) runs as a resource of its site's cluster; see `ticket/floating`. */
   readonly floating: boolean
+  /** In booth's protocol: the time that the other members wait for this site to stop. */
+  readonly longestStop: number | null
   /** For models: the bid at the first start. */
   readonly initial: Bid | null
   /** For models: run numbers wrap around at this value. */
@@ -259,6 +272,9 @@ export interface CandidacyState {
    * member then stays so. Its service may be running unmanaged, and would not stop if the lease expired.
    */
   readonly unrivalled: boolean
+  readonly modesDiffer: boolean
+  /** Why the protocol could not protect this site's resources, as last measured. */
+  readonly exposure: Obstacle | null
   /** The last result of the handler. */
   readonly passed: boolean | null
   readonly run: number
@@ -292,6 +308,8 @@ function fresh({ config }: CandidacyGiven): CandidacyState {
     principal: !config.floating,
     fencing: false,
     unrivalled: false,
+    modesDiffer: false,
+    exposure: null,
     passed: null,
     run: 0,
     unavailable: false,
@@ -310,6 +328,8 @@ function copy(state: CandidacyState): Open<CandidacyState> {
     principal: state.principal,
     fencing: state.fencing,
     unrivalled: state.unrivalled,
+    modesDiffer: state.modesDiffer,
+    exposure: state.exposure,
     passed: state.passed,
     run: state.run,
     unavailable: state.unavailable,
@@ -326,6 +346,8 @@ function react(name: string): Reaction<CandidacyWork> {
     .with('Restore', () => (x, { body }) => onRestore(x, body as Restore))
     .with('SetBid', () => (x, { body }) => onSetBid(x, body as SetBid))
     .with('SetAttribute', () => (x, { body }) => onSetAttribute(x, body as SetAttribute))
+    .with('ModesCompared', () => (x, { body }) => onModesCompared(x, body as ModesCompared))
+    .with('SiteMeasured', () => (x, { body }) => onSiteMeasured(x, body as SiteMeasured))
     .with('PartitionIs', () => (x, { body }) => onPartitionIs(x, body as PartitionIs))
     .with('report', () => x => onReport(x))
     .with('Consult', () => (x, { body }) => onCheckEligibility(x, body as CheckEligibility))
@@ -367,18 +389,38 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
+function onModesCompared(x: CandidacyWork, { differ }: ModesCompared): void {
+  const { state } = x
+  state.modesDiffer = x.wrote(21, differ)
+  publish(x)
+}
+
+function onSiteMeasured(x: CandidacyWork, { need, outlivesMember }: SiteMeasured): void {
+  const { config, state } = x
+  const found = given(
+    config.longestStop,
+    it =>
+      it !== null
+        ? covers(StopNeed$({ time: it, holds: false }), need) ? null : StopsTooSlowly$({ kind: 'StopsTooSlowly', need })
+        : outlivesMember && !config.floating ? NotFloating$({ kind: 'NotFloating' }) : null,
+  )
+  if (!x.asked(22, !same(found, state.exposure))) return x.refuse(22) // nothing has changed
+  state.exposure = x.wrote(23, found)
+  publish(x)
+}
+
 function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: PartitionIs): void {
   const { state } = x
-  if (x.asked(21, leftActive)) {
-    state.unrivalled = x.wrote(22, true)
+  if (x.asked(24, leftActive)) {
+    state.unrivalled = x.wrote(25, true)
   }
   if (now !== null) {
     observe(x, now, !canRun(now))
   } else {
     observe(x, now, true)
   }
-  if (!x.asked(23, state.surveying)) return x.refuse(23) // no election waits
-  state.surveying = x.wrote(24, false)
+  if (!x.asked(26, state.surveying)) return x.refuse(26) // no election waits
+  state.surveying = x.wrote(27, false)
   checkEligibility(x, false)
 }
 
@@ -391,10 +433,10 @@ function onReport(x: CandidacyWork): void {
 function onCheckEligibility(x: CandidacyWork, { byOperator }: CheckEligibility): void {
   const { config, state } = x
   state.surveying = x.wrote(
-    25,
+    28,
     config.watches && !byOperator && !config.floating && (state.bid === null || state.partition === null),
   )
-  if (x.asked(26, state.surveying)) {
+  if (x.asked(29, state.surveying)) {
     x.emit(SurveyCluster$({ kind: 'SurveyCluster' }))
   } else {
     checkEligibility(x, byOperator)
@@ -408,14 +450,14 @@ function onRenewing(x: CandidacyWork): void {
 
 /** A site that could not take the ticket must not ask for a fail-back. */
 function onProbe(x: CandidacyWork): void {
-  if (x.asked(27, bidValue(x) > 0)) {
+  if (x.asked(30, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
-  if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
+  if (!x.asked(31, which === state.run && has(state.armed, deadline))) return x.refuse(31) // it was killed
   x.cancel(deadline)
   recordHandlerResult(x, now)
 }
@@ -493,7 +535,7 @@ function runHandler(x: CandidacyWork): void {
   const { config, state } = x
   // there is no handler, or it is already running
   if (!x.asked(11, config.handler && !has(state.armed, deadline))) return
-  state.run = x.wrote(12, mod(int(state.run + 1, '239:13'), config.runs, '239:12'))
+  state.run = x.wrote(12, mod(int(state.run + 1, '261:13'), config.runs, '261:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
@@ -549,6 +591,16 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
     }
   }
   {
+    if (state.modesDiffer) {
+      return ModesDiffer$({ kind: 'ModesDiffer' })
+    }
+  }
+  {
+    if (state.exposure !== null) {
+      return state.exposure
+    }
+  }
+  {
     if (!isAvailable(x) && (isWatched(x) || !byOperator)) {
       return NoQuorum$({ kind: 'NoQuorum' })
     }
@@ -559,7 +611,7 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('120:46')
+  return unmatched('126:46')
 }
 
 function offer(x: CandidacyReading): Offer | null {
@@ -582,6 +634,7 @@ const settings: Settings<CandidacyConfig> = {
     { name: 'watches', shape: { kind: 'bool' }, optional: true },
     { name: 'reportLife', shape: { kind: 'duration' }, optional: true },
     { name: 'floating', shape: { kind: 'bool' }, optional: true },
+    { name: 'longestStop', shape: { kind: 'option', of: { kind: 'duration' } }, optional: true },
     { name: 'initial', shape: { kind: 'option', of: BidShape }, optional: true },
     { name: 'runs', shape: { kind: 'int' }, optional: true },
   ],
@@ -593,6 +646,7 @@ const settings: Settings<CandidacyConfig> = {
     watches: () => false,
     reportLife: () => 15000,
     floating: () => false,
+    longestStop: () => null,
     initial: () => null,
     runs: () => 1000000000,
   },
@@ -600,35 +654,38 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 177, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 197, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 198, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
-  /* 3 */ { kind: 'assign', file, line: 199, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
-  /* 4 */ { kind: 'assign', file, line: 201, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
-  /* 5 */ { kind: 'when', file, line: 203, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'assign', file, line: 204, column: 5, text: 'partition := now', field: 'partition' },
-  /* 7 */ { kind: 'assign', file, line: 205, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 8 */ { kind: 'if', file, line: 217, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 9 */ { kind: 'if', file, line: 219, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 10 */ { kind: 'assign', file, line: 222, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 11 */ { kind: 'when', file, line: 238, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
-  /* 12 */ { kind: 'assign', file, line: 239, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 13 */ { kind: 'assign', file, line: 253, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 14 */ { kind: 'if', file, line: 257, column: 8, text: 'waiting' },
-  /* 15 */ { kind: 'assign', file, line: 258, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 16 */ { kind: 'when', file, line: 156, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
-  /* 17 */ { kind: 'assign', file, line: 160, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 18 */ { kind: 'assign', file, line: 161, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 19 */ { kind: 'assign', file, line: 165, column: 5, text: 'bid := next', field: 'bid' },
-  /* 20 */ { kind: 'assign', file, line: 169, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 21 */ { kind: 'if', file, line: 182, column: 8, text: 'leftActive' },
-  /* 22 */ { kind: 'assign', file, line: 182, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
-  /* 23 */ { kind: 'when', file, line: 187, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 24 */ { kind: 'assign', file, line: 188, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 25 */ { kind: 'assign', file, line: 213, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 26 */ { kind: 'if', file, line: 214, column: 8, text: 'surveying' },
-  /* 27 */ { kind: 'if', file, line: 234, column: 8, text: 'bidValue() > 0' },
-  /* 28 */ { kind: 'when', file, line: 244, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 185, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 219, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 220, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
+  /* 3 */ { kind: 'assign', file, line: 221, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
+  /* 4 */ { kind: 'assign', file, line: 223, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
+  /* 5 */ { kind: 'when', file, line: 225, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'assign', file, line: 226, column: 5, text: 'partition := now', field: 'partition' },
+  /* 7 */ { kind: 'assign', file, line: 227, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 8 */ { kind: 'if', file, line: 239, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 9 */ { kind: 'if', file, line: 241, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 10 */ { kind: 'assign', file, line: 244, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 260, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
+  /* 12 */ { kind: 'assign', file, line: 261, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 13 */ { kind: 'assign', file, line: 275, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 14 */ { kind: 'if', file, line: 279, column: 8, text: 'waiting' },
+  /* 15 */ { kind: 'assign', file, line: 280, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 16 */ { kind: 'when', file, line: 164, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
+  /* 17 */ { kind: 'assign', file, line: 168, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 18 */ { kind: 'assign', file, line: 169, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 19 */ { kind: 'assign', file, line: 173, column: 5, text: 'bid := next', field: 'bid' },
+  /* 20 */ { kind: 'assign', file, line: 177, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 21 */ { kind: 'assign', file, line: 189, column: 5, text: 'modesDiffer := differ', field: 'modesDiffer' },
+  /* 22 */ { kind: 'when', file, line: 197, column: 10, text: 'found != exposure', reason: 'nothing has changed' },
+  /* 23 */ { kind: 'assign', file, line: 198, column: 5, text: 'exposure := found', field: 'exposure' },
+  /* 24 */ { kind: 'if', file, line: 204, column: 8, text: 'leftActive' },
+  /* 25 */ { kind: 'assign', file, line: 204, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
+  /* 26 */ { kind: 'when', file, line: 209, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 27 */ { kind: 'assign', file, line: 210, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 28 */ { kind: 'assign', file, line: 235, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 29 */ { kind: 'if', file, line: 236, column: 8, text: 'surveying' },
+  /* 30 */ { kind: 'if', file, line: 256, column: 8, text: 'bidValue() > 0' },
+  /* 31 */ { kind: 'when', file, line: 266, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -639,6 +696,8 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
     { name: 'principal', shape: { kind: 'bool' }, durable: false },
     { name: 'fencing', shape: { kind: 'bool' }, durable: false },
     { name: 'unrivalled', shape: { kind: 'bool' }, durable: false },
+    { name: 'modesDiffer', shape: { kind: 'bool' }, durable: false },
+    { name: 'exposure', shape: { kind: 'option', of: ObstacleShape }, durable: false },
     { name: 'passed', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
     { name: 'run', shape: { kind: 'int' }, durable: false },
     { name: 'unavailable', shape: { kind: 'bool' }, durable: false },
@@ -651,7 +710,15 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
 }
 
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
-  hears: Restore | SetBid | SetAttribute | PartitionIs | CheckEligibility | Renewing | HandlerEnded,
+  hears: Restore
+    | SetBid
+    | SetAttribute
+    | ModesCompared
+    | SiteMeasured
+    | PartitionIs
+    | CheckEligibility
+    | Renewing
+    | HandlerEnded,
   emits: CandidacyChanged | EligibilityChecked | RunHandler | SurveyCluster | KillHandler,
   messages: never,
 }> = {
@@ -673,6 +740,8 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
     RestoreShape,
     SetBidShape,
     SetAttributeShape,
+    ModesComparedShape,
+    SiteMeasuredShape,
     PartitionIsShape,
     CheckEligibilityShape,
     RenewingShape,

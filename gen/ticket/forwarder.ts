@@ -34,6 +34,8 @@ import {
   ForwardedShape,
   type HandedOver,
   HandedOverShape,
+  type HoldEnded,
+  HoldEndedShape,
   type Obstacle,
   type Result,
   type RevokeCompleted,
@@ -41,7 +43,7 @@ import {
 } from '../ticket/messages.ts'
 
 /**
- * Delivers an operator's revoke or release to the owner of the ticket.
+ * Delivers an operator's revoke or release to the owner of the ticket, and the end of a hold to all other members.
  *
  * In a normal run, `Delegate` makes this machine send `Forward`. The owner answers each copy with `Forwarded`: `Accepted` while its
  * resources stop, and then `Completed`. If no answer comes, the operator is redirected to the owner. `RegistryRevokes` and
@@ -80,6 +82,7 @@ const NoTaker$ = maker<Obstacle>('kind')
 const Declined$ = maker<Declined>('kind', 'obstacle')
 const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 const HandedOver$ = maker<HandedOver>('kind')
+const HoldEnded$ = maker<HoldEnded>('kind')
 const Forward$ = maker<Forward>('kind', 'command', 'term')
 
 export interface ForwarderConfig {
@@ -162,14 +165,18 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
       x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '50:9'))
       break matched
     }
-    if (progress === 'NotOwner') {
-      if (x.asked(5, !same(valueAt(state.errands, command, '52:22').owners, setOf<NodeId>([peer])))) {
+    {
+      if (x.asked(
+        5,
+        (progress === 'NotOwner' || command === 'ToEndHold') &&
+          !same(valueAt(state.errands, command, '52:66').owners, setOf<NodeId>([peer])),
+      )) {
         state.errands = x.wrote(
           6,
           put(
             state.errands,
             command,
-            alter(valueAt(state.errands, command, '52:65'), {
+            alter(valueAt(state.errands, command, '52:109'), {
               owners: without(valueAt(state.errands, command, '53:9').owners, setOf<NodeId>([peer])),
             }),
           ),
@@ -189,10 +196,12 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
     }
     if (progress === 'Completed') {
       finish(x, command)
-      if (x.asked(7, command === 'ToRevoke')) {
+      if (command === 'ToRevoke') {
         x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
-      } else {
+      } else if (command === 'ToRelease') {
         x.emit(HandedOver$({ kind: 'HandedOver' }))
+      } else {
+        x.emit(HoldEnded$({ kind: 'HoldEnded' }))
       }
       break matched
     }
@@ -229,13 +238,12 @@ const settings: Settings<ForwarderConfig> = {
 
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'outstanding[command] := pending', field: 'errands' },
-  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'outstanding := outstanding - { command }', field: 'errands' },
+  /* 1 */ { kind: 'assign', file, line: 74, column: 5, text: 'outstanding := outstanding - { command }', field: 'errands' },
   /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'pending.timeouts <= config.retries - 1' },
   /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'command in keys(outstanding) and peer in outstanding[command].owners', reason: 'no such command is outstanding' },
   /* 4 */ { kind: 'assign', file, line: 49, column: 9, text: 'outstanding[command].timeouts := -1', field: 'errands' },
-  /* 5 */ { kind: 'where', file, line: 52, column: 22, text: 'outstanding[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 52, column: 65, text: 'outstanding[command].owners := outstanding[command].owners - { peer }', field: 'errands' },
-  /* 7 */ { kind: 'if', file, line: 64, column: 12, text: 'command == ToRevoke' },
+  /* 5 */ { kind: 'where', file, line: 52, column: 15, text: '(progress == NotOwner or command == ToEndHold) and outstanding[command].owners != { peer }' },
+  /* 6 */ { kind: 'assign', file, line: 52, column: 109, text: 'outstanding[command].owners := outstanding[command].owners - { peer }', field: 'errands' },
 ]
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {
@@ -254,7 +262,7 @@ const rules: Rules<ForwarderConfig, ForwarderState> = {
 
 export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   hears: Delegate,
-  emits: Answered | Declined | RevokeCompleted | HandedOver,
+  emits: Answered | Declined | RevokeCompleted | HandedOver | HoldEnded,
   messages: Forwarded | Forward,
 }> = {
   kind: 'machine',
@@ -268,7 +276,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   receives: [ForwardedShape],
   hears: [DelegateShape],
   sends: [ForwardShape],
-  emits: [AnsweredShape, DeclinedShape, RevokeCompletedShape, HandedOverShape],
+  emits: [AnsweredShape, DeclinedShape, RevokeCompletedShape, HandedOverShape, HoldEndedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -82,12 +82,12 @@ import {
  * A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
  * revoked. The messages are those of `Ticket`, without the votes. A member is a site or an arbitrator.
  *
- * In a normal run, an operator grants the ticket (`GrantTicket`), the machine `Candidacy` finds the site eligible, and the site writes
- * the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
+ * In a normal run, an operator grants the ticket (`GrantTicket`), all other sites answer that they do not have it, `Candidacy` finds
+ * the site eligible, and the site writes the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
  * and sends `Revoke`.
  *
- * Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
- * machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
+ * With `--immediate` a site asks no other. The machine reports the two owners that this can cause with `SeveralOwners`.
+ * `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
  */
 
 const file = 'spec/ticket/manual.mu'
@@ -104,21 +104,22 @@ export const SeveralOwnersShape: RecordShape = {
 }
 
 const retryTimeout$ = maker<Named>('kind')
+const answers$ = maker<Named>('kind')
 const renew$ = maker<Named>('kind')
 const silence$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const Renewing$ = maker<Renewing>('kind')
 const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation')
-const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
-const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
-const NoSite$ = maker<Result>('kind')
-const Answered$ = maker<Answered>('kind', 'result')
-const Success$ = maker<Result>('kind')
 const Overgrant$ = maker<Result>('kind')
+const Answered$ = maker<Answered>('kind', 'result')
+const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
+const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer', 'holds')
+const NoSite$ = maker<Result>('kind')
+const Success$ = maker<Result>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
 const Declined$ = maker<Declined>('kind', 'obstacle')
-const CheckEligibility$ = maker<CheckEligibility>('kind', 'byOperator')
+const SitesSilent$ = maker<Obstacle>('kind', 'sites')
 const Revoking$ = maker<Result>('kind')
 const Idle$ = maker<Result>('kind')
 const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
@@ -126,7 +127,8 @@ const Revoke$ = maker<Revoke>('kind', 'term', 'drained', 'incarnation')
 const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor', 'awaited')
 const SeveralOwners$ = maker<SeveralOwners>('kind', 'owners')
-const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation', 'holds')
+const CheckEligibility$ = maker<CheckEligibility>('kind', 'byOperator')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
 const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 
@@ -157,7 +159,8 @@ export interface ManualTicketState {
   readonly asked: Request | null
   readonly acked: SortedSet<NodeId>
   readonly retry: number
-  /** A grant waits for `EligibilityChecked`. */
+  /** A grant waits for the answers of these sites, and then for `EligibilityChecked`. */
+  readonly unheard: SortedSet<NodeId>
   readonly consulting: boolean
   /**
    * Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
@@ -171,6 +174,8 @@ type ManualTicketReading = Reading<ManualTicketConfig, ManualTicketState>
 type ManualTicketWork = Work<ManualTicketConfig, ManualTicketState>
 
 const retryTimeout: Named = retryTimeout$({ kind: 'again' })
+
+const answers: Named = answers$({ kind: 'answers' })
 
 /** The owner sends heartbeats at least as often as boothd does. */
 const renew: Named = renew$({ kind: 'renew' })
@@ -187,6 +192,7 @@ function fresh(): ManualTicketState {
     asked: null,
     acked: emptySet<NodeId>(),
     retry: 0,
+    unheard: emptySet<NodeId>(),
     consulting: false,
     principal: true,
     armed: emptySet(),
@@ -202,6 +208,7 @@ function copy(state: ManualTicketState): Open<ManualTicketState> {
     asked: state.asked,
     acked: state.acked,
     retry: state.retry,
+    unheard: state.unheard,
     consulting: state.consulting,
     principal: state.principal,
     armed: state.armed,
@@ -226,6 +233,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .with('Update', () => (x, { body, from }) => onUpdate(x, body as Update, from))
     .with('Revoke', () => (x, { body, from }) => onRevoke(x, body as Revoke, from))
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
+    .with('answers', () => x => onAnswers(x))
     .with('Consulted', () => (x, { body }) => onEligibilityChecked(x, body as EligibilityChecked))
     .with('Standing', () => (x, { body }) => onCandidacyChanged(x, body as CandidacyChanged))
     .with('RevokeTicket', () => x => onRevokeTicket(x))
@@ -236,31 +244,31 @@ function react(name: string): Reaction<ManualTicketWork> {
 
 function onStart(x: ManualTicketWork): void {
   const { config, self, state } = x
-  if (x.asked(17, config.floating)) {
-    state.owners = x.wrote(18, emptySet<NodeId>())
-    state.revoking = x.wrote(19, false)
+  if (x.asked(19, config.floating)) {
+    state.owners = x.wrote(20, emptySet<NodeId>())
+    state.revoking = x.wrote(21, false)
   }
-  if (x.asked(20, granted(x))) {
+  if (x.asked(22, granted(x))) {
     serve(x)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-  if (x.asked(21, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '68:34'))
+  if (x.asked(23, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '57:19'), '70:34'))
   }
 }
 
 /** The ticket was already granted in the site's CIB when the member started. */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
-  if (!x.asked(22, !granted(x))) return x.refuse(22) // it knows
-  state.term = x.wrote(23, Math.max(state.term, theirs))
+  if (!x.asked(24, !granted(x))) return x.refuse(24) // it knows
+  state.term = x.wrote(25, Math.max(state.term, theirs))
   acquire(x)
 }
 
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
-  if (!x.asked(24, validFor > 0)) return x.refuse(24) // the site does not have the grant
-  state.revoking = x.wrote(25, wasRevoking)
+  if (!x.asked(26, validFor > 0)) return x.refuse(26) // the site does not have the grant
+  state.revoking = x.wrote(27, wasRevoking)
   acquire(x)
 }
 
@@ -275,30 +283,32 @@ function onRenew(x: ManualTicketWork): void {
 
 function onRetryTimeout(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(26, int(state.retry + 1, '118:14'))
-  if (x.asked(27, state.retry <= config.retries)) {
+  state.retry = x.wrote(28, int(state.retry + 1, '120:14'))
+  if (x.asked(29, state.retry <= config.retries)) {
     sendRequest(x)
   }
 }
 
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(28, state.asked === request)) return x.refuse(28) // no such acknowledgement is awaited
-  state.acked = x.wrote(29, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(30, same(state.acked, others(x)))) {
+  if (!x.asked(30, state.asked === request)) return x.refuse(30) // no such acknowledgement is awaited
+  state.acked = x.wrote(31, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(32, same(state.acked, others(x)))) {
     x.cancel(retryTimeout)
   }
 }
 
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // the rejection names no second owner
+  if (!x.asked(33, granted(x) && owner === peer)) return x.refuse(33) // the rejection names no second owner
   recordOwner(x, peer)
-  state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
+  state.acked = x.wrote(34, union(state.acked, setOf<NodeId>([peer])))
 }
 
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
+  // this site may be about to have the ticket
+  if (!x.asked(35, size(state.unheard) === 0 && !state.consulting)) return x.refuse(35)
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -316,29 +326,50 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
 function onSilence(x: ManualTicketWork): void {
   const { config, self, state } = x
   // no other site is believed to own the ticket
-  if (!x.asked(33, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(33)
+  if (!x.asked(36, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(36)
   x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([self])))
-  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '146:5'))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '57:19'), '151:5'))
 }
 
 /** A member believes only a site's report about itself. */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
-  if (x.asked(34, owner === peer)) {
+  if (x.asked(37, owner === peer)) {
     follow(x, peer, theirs)
   } else {
-    state.owners = x.wrote(35, without(state.owners, setOf<NodeId>([peer])))
+    state.owners = x.wrote(38, without(state.owners, setOf<NodeId>([peer])))
+  }
+  if (!x.asked(39, has(state.unheard, peer))) return x.refuse(39) // no grant waits for this answer
+  state.unheard = x.wrote(
+    40,
+    size(state.owners) === 0 ? without(state.unheard, setOf<NodeId>([peer])) : emptySet<NodeId>(),
+  )
+  if (!x.asked(41, size(state.unheard) === 0)) return x.refuse(41) // another site may have the ticket
+  x.cancel(answers)
+  if (x.asked(42, size(state.owners) === 0)) {
+    consult(x)
+  } else {
+    x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   }
 }
 
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
-  if (x.asked(36, granted(x))) {
+  if (x.asked(43, granted(x))) {
     x.send(Rejected$({ kind: 'Rejected', result: 'TermStillValid', leader: self, term: state.term, validFor: 0 }), peer)
   } else {
     x.send(
-      Ack$({ kind: 'Ack', request: 'OfHeartbeat', leader: peer, term: theirs, round: 0, blank: false, offer: null }),
+      Ack$({
+        kind: 'Ack',
+        request: 'OfHeartbeat',
+        leader: peer,
+        term: theirs,
+        round: 0,
+        blank: false,
+        offer: null,
+        holds: false,
+      }),
       peer,
     )
   }
@@ -347,7 +378,16 @@ function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: Nod
 function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
   follow(x, peer, theirs)
   x.send(
-    Ack$({ kind: 'Ack', request: 'OfUpdate', leader: peer, term: theirs, round: 0, blank: false, offer: null }),
+    Ack$({
+      kind: 'Ack',
+      request: 'OfUpdate',
+      leader: peer,
+      term: theirs,
+      round: 0,
+      blank: false,
+      offer: null,
+      holds: false,
+    }),
     peer,
   )
 }
@@ -355,38 +395,56 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
-  state.owners = x.wrote(37, without(state.owners, setOf<NodeId>([peer])))
+  state.owners = x.wrote(44, without(state.owners, setOf<NodeId>([peer])))
   x.send(
-    Ack$({ kind: 'Ack', request: 'OfRevoke', leader: leader(x), term: theirs, round: 0, blank: false, offer: null }),
+    Ack$({
+      kind: 'Ack',
+      request: 'OfRevoke',
+      leader: leader(x),
+      term: theirs,
+      round: 0,
+      blank: false,
+      offer: null,
+      holds: false,
+    }),
     peer,
   )
-  if (x.asked(38, granted(x))) {
+  if (x.asked(45, granted(x))) {
     sendHeartbeat(x)
-  } else if (x.asked(39, known)) {
+  } else if (x.asked(46, known)) {
     writeGrant(x)
   }
 }
 
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(40, !has(config.sites, self))) {
+  if (x.asked(47, !has(config.sites, self))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(41, granted(x) && !state.revoking)) {
+  } else if (x.asked(48, granted(x) && !state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
-  } else if (x.asked(42, state.revoking || size(state.owners) !== 0 && !immediate)) {
+  } else if (x.asked(49, state.revoking || size(state.owners) !== 0 && !immediate)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(43, !state.principal)) {
+  } else if (x.asked(50, !state.principal)) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
+  } else if (x.asked(51, immediate || same(config.sites, setOf<NodeId>([self])))) {
+    consult(x)
   } else {
-    state.consulting = x.wrote(44, true)
-    x.emit(CheckEligibility$({ kind: 'Consult', byOperator: true }))
+    state.unheard = x.wrote(52, without(config.sites, setOf<NodeId>([self])))
+    x.send(AskStatus$({ kind: 'AskStatus' }), state.unheard)
+    x.arm(answers, config.timeout)
   }
+}
+
+function onAnswers(x: ManualTicketWork): void {
+  const { state } = x
+  x.emit(Declined$({ kind: 'Declined', obstacle: SitesSilent$({ kind: 'SitesSilent', sites: state.unheard }) }))
+  state.unheard = x.wrote(53, emptySet<NodeId>())
 }
 
 function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChecked): void {
   const { state } = x
-  if (!x.asked(45, state.consulting)) return x.refuse(45) // no grant waits
-  state.consulting = x.wrote(46, false)
+  if (!x.asked(54, state.consulting)) return x.refuse(54) // no grant waits
+  state.consulting = x.wrote(55, false)
   if (obstacle !== null) {
     x.emit(Declined$({ kind: 'Declined', obstacle }))
   } else {
@@ -402,29 +460,29 @@ function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChec
 function onCandidacyChanged(x: ManualTicketWork, { willing, principal: actsForSite }: CandidacyChanged): void {
   const { state } = x
   const changed = actsForSite !== state.principal
-  state.principal = x.wrote(47, actsForSite)
-  if (!x.asked(48, granted(x))) return x.refuse(48) // this site does not have the ticket
-  if (x.asked(49, !willing)) {
+  state.principal = x.wrote(56, actsForSite)
+  if (!x.asked(57, granted(x))) return x.refuse(57) // this site does not have the ticket
+  if (x.asked(58, !willing)) {
     revoke(x)
-  } else if (x.asked(50, changed && !state.revoking)) {
+  } else if (x.asked(59, changed && !state.revoking)) {
     writeGrant(x)
   }
 }
 
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
-  if (x.asked(51, granted(x))) {
+  if (x.asked(60, granted(x))) {
     revoke(x)
-    if (x.asked(52, state.revoking)) {
+    if (x.asked(61, state.revoking)) {
       x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
     }
-  } else if (x.asked(53, size(state.owners) === 0)) {
+  } else if (x.asked(62, size(state.owners) === 0)) {
     x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
   } else {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '223:50')]),
+      owners: setOf<NodeId>([min(state.owners, '246:50')]),
       term: state.term,
     }))
   }
@@ -432,11 +490,11 @@ function onRevokeTicket(x: ManualTicketWork): void {
 
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(54, command === 'ToRevoke')) return x.refuse(54) // a manual ticket is not handed over
-  if (x.asked(55, granted(x))) {
+  if (!x.asked(63, command === 'ToRevoke')) return x.refuse(63) // a manual ticket is not handed over
+  if (x.asked(64, granted(x))) {
     revoke(x)
   }
-  if (x.asked(56, !granted(x))) {
+  if (x.asked(65, !granted(x))) {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true, incarnation: 0 }), peer)
   }
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
@@ -445,7 +503,7 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or no stop is known
-  if (!x.asked(57, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(57)
+  if (!x.asked(66, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(66)
   completeRevoke(x)
 }
 
@@ -482,7 +540,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '97:70'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '57:19'), '99:70'))
   }
   if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
@@ -491,7 +549,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
 
 function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '104:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '106:5'))
   beginRequest(x, 'OfHeartbeat')
 }
 
@@ -512,7 +570,7 @@ function sendRequest(x: ManualTicketWork): void {
     )
   } else {
     x.send(
-      Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: 0, round: 0, incarnation: 0 }),
+      Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: 0, round: 0, incarnation: 0, holds: null }),
       without(others(x), state.acked),
     )
   }
@@ -532,16 +590,24 @@ function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   }
 }
 
+function consult(x: ManualTicketWork): void {
+  const { state } = x
+  state.unheard = x.wrote(12, emptySet<NodeId>())
+  x.cancel(answers)
+  state.consulting = x.wrote(13, true)
+  x.emit(CheckEligibility$({ kind: 'Consult', byOperator: true }))
+}
+
 function revoke(x: ManualTicketWork): void {
   const { state } = x
-  if (!x.asked(12, !state.revoking)) return // a revoke is in progress
-  state.revoking = x.wrote(13, true)
+  if (!x.asked(14, !state.revoking)) return // a revoke is in progress
+  state.revoking = x.wrote(15, true)
   drain(x)
 }
 
 function drain(x: ManualTicketWork): void {
   const { config, state } = x
-  if (x.asked(14, config.reports)) {
+  if (x.asked(16, config.reports)) {
     x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: 0 }))
   } else {
     completeRevoke(x)
@@ -550,8 +616,8 @@ function drain(x: ManualTicketWork): void {
 
 function completeRevoke(x: ManualTicketWork): void {
   const { self, state } = x
-  state.revoking = x.wrote(15, false)
-  state.owners = x.wrote(16, without(state.owners, setOf<NodeId>([self])))
+  state.revoking = x.wrote(17, false)
+  state.owners = x.wrote(18, without(state.owners, setOf<NodeId>([self])))
   x.cancel(renew)
   writeGrant(x)
   beginRequest(x, 'OfRevoke')
@@ -604,64 +670,73 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 88, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 92, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 96, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 97, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
-  /* 4 */ { kind: 'if', file, line: 98, column: 8, text: 'size(owners) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 112, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 6 */ { kind: 'assign', file, line: 113, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 7 */ { kind: 'assign', file, line: 114, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 8 */ { kind: 'if', file, line: 122, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 9 */ { kind: 'assign', file, line: 155, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 10 */ { kind: 'if', file, line: 156, column: 8, text: 'not known and not granted()' },
-  /* 11 */ { kind: 'if', file, line: 158, column: 8, text: 'size(owners) > 1' },
-  /* 12 */ { kind: 'when', file, line: 233, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 13 */ { kind: 'assign', file, line: 234, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 14 */ { kind: 'if', file, line: 238, column: 8, text: 'config.reports' },
-  /* 15 */ { kind: 'assign', file, line: 245, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 16 */ { kind: 'assign', file, line: 246, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 17 */ { kind: 'if', file, line: 62, column: 8, text: 'config.floating' },
-  /* 18 */ { kind: 'assign', file, line: 63, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 19 */ { kind: 'assign', file, line: 64, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 20 */ { kind: 'if', file, line: 66, column: 8, text: 'granted()' },
-  /* 21 */ { kind: 'if', file, line: 68, column: 8, text: 'owners - { self } != {}' },
-  /* 22 */ { kind: 'when', file, line: 72, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 23 */ { kind: 'assign', file, line: 73, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 24 */ { kind: 'when', file, line: 77, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
-  /* 25 */ { kind: 'assign', file, line: 78, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 26 */ { kind: 'assign', file, line: 118, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 27 */ { kind: 'if', file, line: 119, column: 8, text: 'retry <= config.retries' },
-  /* 28 */ { kind: 'when', file, line: 130, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
-  /* 29 */ { kind: 'assign', file, line: 131, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 30 */ { kind: 'if', file, line: 132, column: 8, text: 'acked == others()' },
-  /* 31 */ { kind: 'when', file, line: 135, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
-  /* 32 */ { kind: 'assign', file, line: 137, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 33 */ { kind: 'when', file, line: 144, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
-  /* 34 */ { kind: 'if', file, line: 150, column: 8, text: 'owner == Some(peer)' },
-  /* 35 */ { kind: 'assign', file, line: 150, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 36 */ { kind: 'if', file, line: 162, column: 8, text: 'granted()' },
-  /* 37 */ { kind: 'assign', file, line: 174, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 38 */ { kind: 'if', file, line: 176, column: 8, text: 'granted()' },
-  /* 39 */ { kind: 'if', file, line: 176, column: 46, text: 'known' },
-  /* 40 */ { kind: 'if', file, line: 182, column: 8, text: 'not self in config.sites' },
-  /* 41 */ { kind: 'if', file, line: 184, column: 15, text: 'granted() and not revoking' },
-  /* 42 */ { kind: 'if', file, line: 186, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 43 */ { kind: 'if', file, line: 188, column: 15, text: 'not principal' },
-  /* 44 */ { kind: 'assign', file, line: 191, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 45 */ { kind: 'when', file, line: 196, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 46 */ { kind: 'assign', file, line: 197, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 47 */ { kind: 'assign', file, line: 211, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 48 */ { kind: 'when', file, line: 212, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
-  /* 49 */ { kind: 'if', file, line: 213, column: 8, text: 'not willing' },
-  /* 50 */ { kind: 'if', file, line: 213, column: 41, text: 'changed and not revoking' },
-  /* 51 */ { kind: 'if', file, line: 217, column: 8, text: 'granted()' },
-  /* 52 */ { kind: 'if', file, line: 219, column: 10, text: 'revoking' },
-  /* 53 */ { kind: 'if', file, line: 220, column: 15, text: 'owners == {}' },
-  /* 54 */ { kind: 'when', file, line: 227, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 55 */ { kind: 'if', file, line: 228, column: 8, text: 'granted()' },
-  /* 56 */ { kind: 'if', file, line: 229, column: 8, text: 'not granted()' },
-  /* 57 */ { kind: 'when', file, line: 241, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
+  /* 0 */ { kind: 'if', file, line: 90, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 94, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 98, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 99, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 100, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 114, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 115, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 116, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 124, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 165, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 166, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 168, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'assign', file, line: 213, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 13 */ { kind: 'assign', file, line: 215, column: 5, text: 'consulting := true', field: 'consulting' },
+  /* 14 */ { kind: 'when', file, line: 256, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 15 */ { kind: 'assign', file, line: 257, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 16 */ { kind: 'if', file, line: 261, column: 8, text: 'config.reports' },
+  /* 17 */ { kind: 'assign', file, line: 268, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 18 */ { kind: 'assign', file, line: 269, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 19 */ { kind: 'if', file, line: 64, column: 8, text: 'config.floating' },
+  /* 20 */ { kind: 'assign', file, line: 65, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 21 */ { kind: 'assign', file, line: 66, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 22 */ { kind: 'if', file, line: 68, column: 8, text: 'granted()' },
+  /* 23 */ { kind: 'if', file, line: 70, column: 8, text: 'owners - { self } != {}' },
+  /* 24 */ { kind: 'when', file, line: 74, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 25 */ { kind: 'assign', file, line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 26 */ { kind: 'when', file, line: 79, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
+  /* 27 */ { kind: 'assign', file, line: 80, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 28 */ { kind: 'assign', file, line: 120, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 29 */ { kind: 'if', file, line: 121, column: 8, text: 'retry <= config.retries' },
+  /* 30 */ { kind: 'when', file, line: 132, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
+  /* 31 */ { kind: 'assign', file, line: 133, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 32 */ { kind: 'if', file, line: 134, column: 8, text: 'acked == others()' },
+  /* 33 */ { kind: 'when', file, line: 137, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
+  /* 34 */ { kind: 'assign', file, line: 139, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 35 */ { kind: 'when', file, line: 145, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
+  /* 36 */ { kind: 'when', file, line: 149, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
+  /* 37 */ { kind: 'if', file, line: 155, column: 8, text: 'owner == Some(peer)' },
+  /* 38 */ { kind: 'assign', file, line: 155, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 39 */ { kind: 'when', file, line: 156, column: 10, text: 'peer in unheard', reason: 'no grant waits for this answer' },
+  /* 40 */ { kind: 'assign', file, line: 157, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
+  /* 41 */ { kind: 'when', file, line: 158, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
+  /* 42 */ { kind: 'if', file, line: 160, column: 8, text: 'owners == {}' },
+  /* 43 */ { kind: 'if', file, line: 172, column: 8, text: 'granted()' },
+  /* 44 */ { kind: 'assign', file, line: 184, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 45 */ { kind: 'if', file, line: 186, column: 8, text: 'granted()' },
+  /* 46 */ { kind: 'if', file, line: 186, column: 46, text: 'known' },
+  /* 47 */ { kind: 'if', file, line: 192, column: 8, text: 'not self in config.sites' },
+  /* 48 */ { kind: 'if', file, line: 194, column: 15, text: 'granted() and not revoking' },
+  /* 49 */ { kind: 'if', file, line: 196, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 50 */ { kind: 'if', file, line: 198, column: 15, text: 'not principal' },
+  /* 51 */ { kind: 'if', file, line: 200, column: 15, text: 'immediate or config.sites == { self }' },
+  /* 52 */ { kind: 'assign', file, line: 203, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
+  /* 53 */ { kind: 'assign', file, line: 210, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 54 */ { kind: 'when', file, line: 219, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 55 */ { kind: 'assign', file, line: 220, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 56 */ { kind: 'assign', file, line: 234, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 57 */ { kind: 'when', file, line: 235, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
+  /* 58 */ { kind: 'if', file, line: 236, column: 8, text: 'not willing' },
+  /* 59 */ { kind: 'if', file, line: 236, column: 41, text: 'changed and not revoking' },
+  /* 60 */ { kind: 'if', file, line: 240, column: 8, text: 'granted()' },
+  /* 61 */ { kind: 'if', file, line: 242, column: 10, text: 'revoking' },
+  /* 62 */ { kind: 'if', file, line: 243, column: 15, text: 'owners == {}' },
+  /* 63 */ { kind: 'when', file, line: 250, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 64 */ { kind: 'if', file, line: 251, column: 8, text: 'granted()' },
+  /* 65 */ { kind: 'if', file, line: 252, column: 8, text: 'not granted()' },
+  /* 66 */ { kind: 'when', file, line: 264, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -672,6 +747,7 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
     { name: 'asked', shape: { kind: 'option', of: RequestShape }, durable: false },
     { name: 'acked', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'retry', shape: { kind: 'int' }, durable: false },
+    { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'consulting', shape: { kind: 'bool' }, durable: false },
     { name: 'principal', shape: { kind: 'bool' }, durable: false },
   ],
@@ -691,13 +767,13 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
     | SiteReported,
   emits: WriteTicket
     | SeveralOwners
+    | CheckEligibility
     | DrainTicket
     | RevokeCompleted
     | MayExit
     | Renewing
     | Answered
     | Declined
-    | CheckEligibility
     | Delegate,
   messages: Ack | Rejected | AskStatus | MyIndex | Heartbeat | Update | Revoke | Forward | Forwarded,
 }> = {
@@ -710,6 +786,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   state: rules.state,
   timers: [
     { kind: 'record', name: 'again', source: 'retryTimeout', tag: true, fields: [] },
+    { kind: 'record', name: 'answers', tag: true, fields: [] },
     { kind: 'record', name: 'renew', tag: true, fields: [] },
     { kind: 'record', name: 'silence', tag: true, fields: [] },
   ],
@@ -737,13 +814,13 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   emits: [
     WriteTicketShape,
     SeveralOwnersShape,
+    CheckEligibilityShape,
     DrainTicketShape,
     RevokeCompletedShape,
     MayExitShape,
     RenewingShape,
     AnsweredShape,
     DeclinedShape,
-    CheckEligibilityShape,
     DelegateShape,
   ],
   sites,

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../src/core/machine.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import type { Rec, SortedSet } from '../../src/core/value.ts'
+import { type Rec, type SortedSet, maker } from '../../src/core/value.ts'
 import { type Offer, OfferShape } from '../ticket/bids.ts'
 
 /**
@@ -50,19 +50,36 @@ export type Result =
  */
 export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown' | 'LeftRunning'
 
-/** Why an operator's request is refused. `NoTaker`: no other site answers and bids. */
+/**
+ * Why an operator's request is refused. `NoTaker`: no other site answers and bids. `ModesDiffer`: a member follows another protocol.
+ * `StopsTooSlowly`: booth's protocol cannot cover the site's need. `NotFloating`: the grant would outlive this member's machine.
+ * `SitesSilent`: these sites may have a manual ticket.
+ */
 export type Obstacle =
   | Rec & { readonly kind: 'NoBid' }
   | Rec & { readonly kind: 'NoQuorum' }
   | Rec & { readonly kind: 'HandlerFailed' }
   | Rec & { readonly kind: 'PrerequisiteFailed'; readonly name: string }
   | Rec & { readonly kind: 'NoTaker' }
+  | Rec & { readonly kind: 'ModesDiffer' }
+  | Rec & { readonly kind: 'StopsTooSlowly'; readonly need: StopNeed }
+  | Rec & { readonly kind: 'NotFloating' }
+  | Rec & { readonly kind: 'SitesSilent'; readonly sites: SortedSet<NodeId> }
 
-/** An operator's command that only the owner can execute. */
-export type Command = 'ToRevoke' | 'ToRelease'
+/** An operator's command that other members have to execute: the owner, or for `ToEndHold` all but the owner. */
+export type Command = 'ToRevoke' | 'ToRelease' | 'ToEndHold'
 
 /** The state of a forwarded command. `Unwanted`: no other site would take the released ticket. */
 export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
+
+/** How long the resources of a site can stay active after the end of its lease. With `holds`, there is no bound. */
+export type StopNeed = Rec & { readonly time: number; readonly holds: boolean }
+
+/** A promise without an end, which a site has asked for in this term. */
+export type Hold = Rec & { readonly site: NodeId; readonly term: number }
+
+/** What a floating member has promised beyond the times of its file. */
+export type LongPromise = Rec & { readonly length: number; readonly held: Hold | null }
 
 /** Asks a member for its view of the ticket. */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
@@ -103,6 +120,7 @@ export type VoteFor = Rec & {
 
 /**
  * The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
+ * In a registry, `validFor` includes the time that the owner needs to stop, and `holds` asks for a hold or ends one.
  */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
@@ -110,6 +128,7 @@ export type Heartbeat = Rec & {
   readonly validFor: number
   readonly round: number
   readonly incarnation: number
+  readonly holds: boolean | null
 }
 
 /** The owner announces the lease that a majority has acknowledged. */
@@ -124,7 +143,8 @@ export type Revoke = Rec & {
 }
 
 /**
- * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
+ * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site. `holds`: it has
+ * stored a hold for the receiver.
  */
 export type Ack = Rec & {
   readonly kind: 'Ack'
@@ -134,6 +154,7 @@ export type Ack = Rec & {
   readonly round: number
   readonly blank: boolean
   readonly offer: Offer | null
+  readonly holds: boolean
 }
 
 export type Rejected = Rec & {
@@ -156,6 +177,13 @@ export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
 /** Stop the resources, and let another site take over. */
 export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
+
+/**
+ * An operator asserts that the site which holds the ticket is off. `HoldEnded` follows when all other members know.
+ */
+export type ConfirmSiteOff = Rec & { readonly kind: 'ConfirmSiteOff' }
+
+export type HoldEnded = Rec & { readonly kind: 'HoldEnded' }
 
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
@@ -213,7 +241,37 @@ export type Resume = Rec & {
   readonly revoking: boolean
   readonly validFor: number
   readonly inUse: boolean
+  readonly promise: LongPromise | null
 }
+
+/** From the host of a floating member: its successor would find this in the cluster. */
+export type PromiseStored = Rec & { readonly kind: 'PromiseStored'; readonly promise: LongPromise | null }
+
+/**
+ * From the host: the need of the site's CIB of this epoch. `isIdle`: the cluster has no action in progress. `outlivesMember`: the
+ * cluster has other machines, on which the grant would stay for ever if that of this member failed.
+ */
+export type SiteMeasured = Rec & {
+  readonly kind: 'SiteMeasured'
+  readonly need: StopNeed
+  readonly epoch: number
+  readonly isIdle: boolean
+  readonly outlivesMember: boolean
+}
+
+/**
+ * The site's cluster is about to change the CIB of this epoch into one with that need. One answer may serve several requests.
+ */
+export type AskConsent = Rec & { readonly kind: 'AskConsent'; readonly need: StopNeed; readonly epoch: number }
+
+export type ConsentAnswered = Rec & {
+  readonly kind: 'ConsentAnswered'
+  readonly need: StopNeed
+  readonly isGiven: boolean
+}
+
+/** From `RegistryMembers`: whether a member has another protocol or mode. */
+export type ModesCompared = Rec & { readonly kind: 'ModesCompared'; readonly differ: boolean }
 
 export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
 
@@ -313,6 +371,13 @@ export const SiteStatusShape: EnumShape = {
   ],
 }
 
+export const StopNeedShape: RecordShape = {
+  kind: 'record',
+  name: 'StopNeed',
+  tag: false,
+  fields: [{ name: 'time', shape: { kind: 'duration' } }, { name: 'holds', shape: { kind: 'bool' } }],
+}
+
 export const ObstacleShape: EnumShape = {
   kind: 'enum',
   name: 'Obstacle',
@@ -322,13 +387,17 @@ export const ObstacleShape: EnumShape = {
     { name: 'HandlerFailed', fields: [] },
     { name: 'PrerequisiteFailed', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     { name: 'NoTaker', fields: [] },
+    { name: 'ModesDiffer', fields: [] },
+    { name: 'StopsTooSlowly', fields: [{ name: 'need', shape: StopNeedShape }] },
+    { name: 'NotFloating', fields: [] },
+    { name: 'SitesSilent', fields: [{ name: 'sites', shape: { kind: 'set', of: { kind: 'node' } } }] },
   ],
 }
 
 export const CommandShape: EnumShape = {
   kind: 'enum',
   name: 'Command',
-  cases: [{ name: 'ToRevoke', fields: [] }, { name: 'ToRelease', fields: [] }],
+  cases: [{ name: 'ToRevoke', fields: [] }, { name: 'ToRelease', fields: [] }, { name: 'ToEndHold', fields: [] }],
 }
 
 export const ProgressShape: EnumShape = {
@@ -340,6 +409,20 @@ export const ProgressShape: EnumShape = {
     { name: 'NotOwner', fields: [] },
     { name: 'Unwanted', fields: [] },
   ],
+}
+
+export const HoldShape: RecordShape = {
+  kind: 'record',
+  name: 'Hold',
+  tag: false,
+  fields: [{ name: 'site', shape: { kind: 'node' } }, { name: 'term', shape: { kind: 'int' } }],
+}
+
+export const LongPromiseShape: RecordShape = {
+  kind: 'record',
+  name: 'LongPromise',
+  tag: false,
+  fields: [{ name: 'length', shape: { kind: 'duration' } }, { name: 'held', shape: { kind: 'option', of: HoldShape } }],
 }
 
 export const AskStatusShape: RecordShape = { kind: 'record', name: 'AskStatus', tag: true, fields: [] }
@@ -390,6 +473,7 @@ export const HeartbeatShape: RecordShape = {
     { name: 'validFor', shape: { kind: 'duration' } },
     { name: 'round', shape: { kind: 'int' } },
     { name: 'incarnation', shape: { kind: 'int' } },
+    { name: 'holds', shape: { kind: 'option', of: { kind: 'bool' } } },
   ],
 }
 
@@ -422,6 +506,7 @@ export const AckShape: RecordShape = {
     { name: 'round', shape: { kind: 'int' } },
     { name: 'blank', shape: { kind: 'bool' } },
     { name: 'offer', shape: { kind: 'option', of: OfferShape } },
+    { name: 'holds', shape: { kind: 'bool' } },
   ],
 }
 
@@ -461,6 +546,10 @@ export const GrantTicketShape: RecordShape = {
 export const RevokeTicketShape: RecordShape = { kind: 'record', name: 'RevokeTicket', tag: true, fields: [] }
 
 export const ReleaseTicketShape: RecordShape = { kind: 'record', name: 'ReleaseTicket', tag: true, fields: [] }
+
+export const ConfirmSiteOffShape: RecordShape = { kind: 'record', name: 'ConfirmSiteOff', tag: true, fields: [] }
+
+export const HoldEndedShape: RecordShape = { kind: 'record', name: 'HoldEnded', tag: true, fields: [] }
 
 export const AnsweredShape: RecordShape = {
   kind: 'record',
@@ -532,7 +621,48 @@ export const ResumeShape: RecordShape = {
     { name: 'revoking', shape: { kind: 'bool' } },
     { name: 'validFor', shape: { kind: 'duration' } },
     { name: 'inUse', shape: { kind: 'bool' } },
+    { name: 'promise', shape: { kind: 'option', of: LongPromiseShape } },
   ],
+}
+
+export const PromiseStoredShape: RecordShape = {
+  kind: 'record',
+  name: 'PromiseStored',
+  tag: true,
+  fields: [{ name: 'promise', shape: { kind: 'option', of: LongPromiseShape } }],
+}
+
+export const SiteMeasuredShape: RecordShape = {
+  kind: 'record',
+  name: 'SiteMeasured',
+  tag: true,
+  fields: [
+    { name: 'need', shape: StopNeedShape },
+    { name: 'epoch', shape: { kind: 'int' } },
+    { name: 'isIdle', shape: { kind: 'bool' } },
+    { name: 'outlivesMember', shape: { kind: 'bool' } },
+  ],
+}
+
+export const AskConsentShape: RecordShape = {
+  kind: 'record',
+  name: 'AskConsent',
+  tag: true,
+  fields: [{ name: 'need', shape: StopNeedShape }, { name: 'epoch', shape: { kind: 'int' } }],
+}
+
+export const ConsentAnsweredShape: RecordShape = {
+  kind: 'record',
+  name: 'ConsentAnswered',
+  tag: true,
+  fields: [{ name: 'need', shape: StopNeedShape }, { name: 'isGiven', shape: { kind: 'bool' } }],
+}
+
+export const ModesComparedShape: RecordShape = {
+  kind: 'record',
+  name: 'ModesCompared',
+  tag: true,
+  fields: [{ name: 'differ', shape: { kind: 'bool' } }],
 }
 
 export const ElectedShape: RecordShape = {
@@ -586,4 +716,19 @@ export const DelegateShape: RecordShape = {
     { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
   ],
+}
+
+const StopNeed$ = maker<StopNeed>('time', 'holds')
+const LongPromise$ = maker<LongPromise>('length', 'held')
+
+export function covers(a: StopNeed, b: StopNeed): boolean {
+  return a.time >= b.time && (a.holds || !b.holds)
+}
+
+export function greater(a: StopNeed, b: StopNeed): StopNeed {
+  return StopNeed$({ time: Math.max(a.time, b.time), holds: a.holds || b.holds })
+}
+
+export function beyond(usual: number, length: number, held: Hold | null): LongPromise | null {
+  return held !== null || length > usual ? LongPromise$({ length, held }) : null
 }

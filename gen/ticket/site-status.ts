@@ -32,6 +32,8 @@ import { type Shutdown, ShutdownShape, absenceBy } from '../ticket/cib-writer.ts
 import {
   type GrantFound,
   GrantFoundShape,
+  type LongPromise,
+  LongPromiseShape,
   type Resume,
   ResumeShape,
   type WriteTicket,
@@ -70,6 +72,7 @@ export type StoredSettings = Rec & {
   readonly inUse: boolean
   readonly lastOwned: number | null
   readonly granted: boolean
+  readonly promise: LongPromise | null
 }
 
 /**
@@ -118,6 +121,7 @@ export const StoredSettingsShape: RecordShape = {
     { name: 'inUse', shape: { kind: 'bool' } },
     { name: 'lastOwned', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'granted', shape: { kind: 'bool' } },
+    { name: 'promise', shape: { kind: 'option', of: LongPromiseShape } },
   ],
 }
 
@@ -141,7 +145,7 @@ export const TakeOverShape: RecordShape = {
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition', 'leftActive')
 const GrantFound$ = maker<GrantFound>('kind', 'term', 'validFor')
 const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
-const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor', 'inUse')
+const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor', 'inUse', 'promise')
 
 /** Longer than any lease. `Ticket` shortens it to `expire`. */
 export const unknownLease: number = 3600000000
@@ -246,6 +250,7 @@ function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver
     revoking: settings2.revoking,
     validFor,
     inUse: settings2.inUse,
+    promise: settings2.promise,
   }))
 }
 
@@ -262,11 +267,11 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 53, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
-  /* 1 */ { kind: 'assign', file, line: 55, column: 9, text: 'searching := it.grant == None and not it.partition.configured subset it.partition.members', field: 'searching' },
-  /* 2 */ { kind: 'if', file, line: 56, column: 12, text: 'it.grant != None' },
-  /* 3 */ { kind: 'if', file, line: 62, column: 8, text: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 62, column: 18, text: 'searching := false', field: 'searching' },
+  /* 0 */ { kind: 'when', file, line: 54, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
+  /* 1 */ { kind: 'assign', file, line: 56, column: 9, text: 'searching := it.grant == None and not it.partition.configured subset it.partition.members', field: 'searching' },
+  /* 2 */ { kind: 'if', file, line: 57, column: 12, text: 'it.grant != None' },
+  /* 3 */ { kind: 'if', file, line: 63, column: 8, text: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 63, column: 18, text: 'searching := false', field: 'searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {

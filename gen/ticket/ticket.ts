@@ -4,6 +4,7 @@ import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
+  alter,
   among,
   concat,
   dropKeys,
@@ -58,6 +59,8 @@ import {
   AckShape,
   type Answered,
   AnsweredShape,
+  type AskConsent,
+  AskConsentShape,
   type AskStatus,
   AskStatusShape,
   type CandidacyChanged,
@@ -65,6 +68,10 @@ import {
   type CheckEligibility,
   CheckEligibilityShape,
   type Command,
+  type ConfirmSiteOff,
+  ConfirmSiteOffShape,
+  type ConsentAnswered,
+  ConsentAnsweredShape,
   type Declined,
   DeclinedShape,
   type Delegate,
@@ -89,12 +96,18 @@ import {
   HandedOverShape,
   type Heartbeat,
   HeartbeatShape,
+  type Hold,
+  HoldShape,
+  type LongPromise,
+  LongPromiseShape,
   type MayExit,
   MayExitShape,
   type MyIndex,
   MyIndexShape,
   type Obstacle,
   type Progress,
+  type PromiseStored,
+  PromiseStoredShape,
   type Protocol,
   ProtocolShape,
   type Reason,
@@ -121,26 +134,34 @@ import {
   RevokeTicketShape,
   type ShutDown,
   ShutDownShape,
+  type SiteMeasured,
+  SiteMeasuredShape,
   type SiteReported,
   SiteReportedShape,
   type SiteStatus,
   type SiteUnavailable,
   SiteUnavailableShape,
+  type StopNeed,
+  StopNeedShape,
   type Update,
   UpdateShape,
   type VoteFor,
   VoteForShape,
   type WriteTicket,
   WriteTicketShape,
+  beyond,
+  covers,
+  greater,
 } from '../ticket/messages.ts'
+import { type Consent, ConsentShape, joined } from '../ticket/stop-time.ts'
 import { type ClockStepped, ClockSteppedShape } from '../totem/clock.ts'
 
 /**
  * The ticket protocol. It decides which of several distant clusters may run the resources that depend on a ticket. A member is a site,
  * which can own the ticket, or an arbitrator, which only votes. Each ticket has its own instance of the machine.
  *
- * The machine runs one of two protocols. `Booth` is that of boothd 1.0: a follower that misses an update holds a lease that ends
- * before the owner's, so two sites can own the ticket. `Registry` prevents that. An acknowledged heartbeat is then a promise of a full
+ * The machine runs one of two protocols. `Booth` is that of boothd 1.0, in which late messages can give the ticket two owners.
+ * `Registry`, the default of daemons, prevents that. An acknowledged heartbeat is then a promise of a full
  * lease, the owner times its own lease from before the heartbeat, less the clock drift, and the grant in its cluster expires with that
  * lease. Elections only choose the site that asks for a lease, so bids cannot endanger it.
  *
@@ -156,8 +177,8 @@ import { type ClockStepped, ClockSteppedShape } from '../totem/clock.ts'
  * 4. The owner repeats the heartbeat and the update every `renewalFreq`.
  * 5. On a revoke, a release or a registry's shutdown, the owner keeps renewing until its resources have stopped, and then gives the
  * ticket up.
- * 6. If the owner is cut off instead, its lease expires. It has `acquireAfter` to stop its resources or to fence their nodes, and then
- * the other members elect a new owner.
+ * 6. If the owner is cut off instead, its lease expires. The other members wait until it has had time to stop its resources or
+ * to fence their nodes, and then elect a new owner.
  *
  * Invariants of the registry, with some of the models in ticket/models that check them:
  *
@@ -175,6 +196,7 @@ import { type ClockStepped, ClockSteppedShape } from '../totem/clock.ts'
  * - `ticket/registry-rules`: the rules in which the registry differs from booth.
  * - `ticket/election`: grants, candidates and votes.
  * - `ticket/lease`: the renewal and expiry of the lease.
+ * - `ticket/stop-time` and `ticket/hold`: how long the other members wait for the owner's resources.
  * - `ticket/handover`: revokes, releases and shutdown.
  * - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
  * - `ticket/status-exchange`: how a member learns the current owner.
@@ -202,7 +224,7 @@ const abstain$ = maker<Named>('kind')
 const announce$ = maker<Named>('kind')
 const damping$ = maker<Named>('kind')
 const inquiry$ = maker<Named>('kind')
-const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
+const consent$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
 const Declined$ = maker<Declined>('kind', 'obstacle')
@@ -213,14 +235,18 @@ const Revoking$ = maker<Result>('kind')
 const NoTaker$ = maker<Obstacle>('kind')
 const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
 const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation')
+const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const Renewing$ = maker<Renewing>('kind')
 const Pending$ = maker<Result>('kind')
 const Success$ = maker<Result>('kind')
-const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
+const Consent$ = maker<Consent>('need', 'epoch')
+const ConsentAnswered$ = maker<ConsentAnswered>('kind', 'need', 'isGiven')
+const Forward$ = maker<Forward>('kind', 'command', 'term')
+const Overgrant$ = maker<Result>('kind')
 const NoSite$ = maker<Result>('kind')
 const MembersUnsettled$ = maker<MembersUnsettled>('kind')
 const More$ = maker<Result>('kind')
-const Overgrant$ = maker<Result>('kind')
+const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term', 'offer', 'incarnation')
 const Redirect$ = maker<Result>('kind', 'owner')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
@@ -228,14 +254,16 @@ const HandedOver$ = maker<HandedOver>('kind')
 const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor', 'awaited')
-const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
+const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer', 'holds')
+const Hold$ = maker<Hold>('site', 'term')
 const CheckEligibility$ = maker<CheckEligibility>('kind', 'byOperator')
 const RequestVote$ = maker<RequestVote>('kind', 'term', 'reason', 'lastOwned')
 const Elected$ = maker<Elected>('kind', 'term', 'voters')
-const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation', 'holds')
 const Update$ = maker<Update>('kind', 'term', 'validFor')
 const Revoke$ = maker<Revoke>('kind', 'term', 'drained', 'incarnation')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'stopTime', 'mayLinger')
+const StopNeed$ = maker<StopNeed>('time', 'holds')
 
 const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'LeftRunning'])
 
@@ -244,17 +272,17 @@ const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'Left
  * than the last one it saw, so it accepts a replayed one after a restart.
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '52:62'), int(now - sent, '52:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '53:62'), int(now - sent, '53:74')) <= maxtimeskew
 }
 
 /** The renewal interval: the configured one, or else half of the lease. */
 export function renewalOf(configured: number, expire: number): number {
-  return configured > 0 ? configured : div(expire, 2, '55:106')
+  return configured > 0 ? configured : div(expire, 2, '56:106')
 }
 
 /** boothd starts only if all retries to reach a member end before the next renewal. */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '58:84'), '58:73') < renewal
+  return int(timeout * int(retries + 1, '59:84'), '59:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -268,7 +296,11 @@ export interface TicketConfig {
   readonly retries: number
   readonly acquireAfter: number
   /** protocol */ readonly keeps: Protocol
-  /** For `Registry`: the rate of each clock is accurate to one part in `drift`. */
+  /** For models of boothd itself, which takes none of the precautions of `guardsUpdates`. */
+  readonly likeBoothd: boolean
+  /**
+   * The rate of each clock is accurate to one part in `drift`. chrony corrects an offset by slewing a clock by up to a twelfth.
+   */
   readonly drift: number
   /** For `Registry`: heartbeat numbers wrap around at this value. */
   readonly rounds: number
@@ -276,6 +308,8 @@ export interface TicketConfig {
   readonly recheck: number
   /** Whether the site's cluster reports the stop of the ticket's resources (`SiteReported`). */
   readonly reports: boolean
+  /** Whether the host reports the site's need (`SiteMeasured`). No election begins before that. */
+  readonly measures: boolean
   /** Whether the stack has `Candidacy` and `Forwarder`. */
   readonly assisted: boolean
   /** Whether the member runs as a resource of its site's cluster; see `ticket/floating`. */
@@ -317,6 +351,12 @@ export interface TicketState {
    * For `Registry`: the longest promise that may be running. A restart assumes it, even if booth.conf now has shorter times.
    */
   readonly promisedFor: number
+  /** The state is that of booth's protocol, so the other members may still follow that. */
+  readonly spokeBooth: boolean
+  /** The hold that this member has promised. */
+  readonly held: Hold | null
+  /** This site's own need has no bound. */
+  readonly holding: boolean
   /** The latest term that had an owner, or may have had one. The next election uses a later term. */
   readonly committed: number
   readonly votedFor: NodeId | null
@@ -334,6 +374,8 @@ export interface TicketState {
    * `active` dates from before the start. The computer may have rebooted since, and then no resource is left to protect.
    */
   readonly unverified: boolean
+  /** The grant from before the start stays for one lease, in which this site can renew it. */
+  readonly keepsGrant: boolean
   /** A shutdown waits for the resources to stop. */
   readonly leaving: boolean
   /** The member has emitted `MayExit`. */
@@ -386,6 +428,17 @@ export interface TicketState {
   readonly grantWaits: boolean
   /** The version of the member list whose majority has confirmed the lease, or 0. */
   readonly leaseVersion: number
+  /** The promise that the cluster is known to have. */
+  readonly storedPromise: LongPromise | null
+  readonly measured: StopNeed | null
+  readonly requested: Consent | null
+  /** A measurement shows the change only once the CIB has a later epoch. */
+  readonly allowed: Consent | null
+  /** How much longer than `acquireAfter` the promises of a majority outlast the lease. */
+  readonly coveredExcess: number
+  /** A heartbeat of this term has asked for a hold, and the `holders` have stored it. */
+  readonly asksForHold: boolean
+  readonly holders: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -442,6 +495,8 @@ const damping: Named = damping$({ kind: 'damping' })
 /** The next `AskStatus` of a site that knows of no owner. */
 const inquiry: Named = inquiry$({ kind: 'inquiry' })
 
+const consent: Named = consent$({ kind: 'consent' })
+
 /** The state before `start`. */
 function fresh({ config }: TicketGiven): TicketState {
   return {
@@ -455,7 +510,10 @@ function fresh({ config }: TicketGiven): TicketState {
     revoking: false,
     vacant: false,
     complete: false,
-    promisedFor: int(config.expire + config.acquireAfter, '119:29'),
+    promisedFor: int(config.expire + config.acquireAfter, '124:29'),
+    spokeBooth: false,
+    held: null,
+    holding: false,
     committed: -1,
     votedFor: null,
     reason: 'TicketLost',
@@ -466,6 +524,7 @@ function fresh({ config }: TicketGiven): TicketState {
     blanks: emptySet<NodeId>(),
     forced: false,
     unverified: false,
+    keepsGrant: false,
     leaving: false,
     retired: false,
     releasing: false,
@@ -492,6 +551,13 @@ function fresh({ config }: TicketGiven): TicketState {
     electorate: null,
     grantWaits: false,
     leaseVersion: 0,
+    storedPromise: null,
+    measured: null,
+    requested: null,
+    allowed: null,
+    coveredExcess: 0,
+    asksForHold: false,
+    holders: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -510,6 +576,9 @@ function copy(state: TicketState): Open<TicketState> {
     vacant: state.vacant,
     complete: state.complete,
     promisedFor: state.promisedFor,
+    spokeBooth: state.spokeBooth,
+    held: state.held,
+    holding: state.holding,
     committed: state.committed,
     votedFor: state.votedFor,
     reason: state.reason,
@@ -520,6 +589,7 @@ function copy(state: TicketState): Open<TicketState> {
     blanks: state.blanks,
     forced: state.forced,
     unverified: state.unverified,
+    keepsGrant: state.keepsGrant,
     leaving: state.leaving,
     retired: state.retired,
     releasing: state.releasing,
@@ -546,6 +616,13 @@ function copy(state: TicketState): Open<TicketState> {
     electorate: state.electorate,
     grantWaits: state.grantWaits,
     leaseVersion: state.leaseVersion,
+    storedPromise: state.storedPromise,
+    measured: state.measured,
+    requested: state.requested,
+    allowed: state.allowed,
+    coveredExcess: state.coveredExcess,
+    asksForHold: state.asksForHold,
+    holders: state.holders,
     armed: state.armed,
   }
 }
@@ -590,6 +667,18 @@ function settle(state: Open<TicketState>, first: TicketState): boolean {
     state.leaseVersion = first.leaseVersion
     settled = true
   }
+  if (phase !== 'Leader' && !same(state.coveredExcess, first.coveredExcess)) {
+    state.coveredExcess = first.coveredExcess
+    settled = true
+  }
+  if (phase !== 'Leader' && !same(state.asksForHold, first.asksForHold)) {
+    state.asksForHold = first.asksForHold
+    settled = true
+  }
+  if (phase !== 'Leader' && !same(state.holders, first.holders)) {
+    state.holders = first.holders
+    settled = true
+  }
   return settled
 }
 
@@ -600,6 +689,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('CheckLease', () => x => onCheckLease(x))
     .with('start', () => x => onStart(x))
     .with('amnesia', () => x => onRestartWait(x))
+    .with('PromiseStored', () => (x, { body }) => onPromiseStored(x, body as PromiseStored))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
     .with('Standing', () => (x, { body }) => onCandidacyChanged(x, body as CandidacyChanged))
     .with('abstain', () => match<TicketPhase, Reaction<TicketWork>>(phase)
@@ -665,6 +755,15 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('pledge', () => ignoring('the lease ends by itself'))
     .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
     .with('Update', () => (x, { body, from }) => onUpdate(x, body as Update, from))
+    .with('SiteMeasured', () => (x, { body }) => onSiteMeasured(x, body as SiteMeasured))
+    .with('AskConsent', () => (x, { body }) => onAskConsent(x, body as AskConsent))
+    .with('consent', () => x => onConsent(x))
+    .with('Rejected', () => match<TicketPhase, Reaction<TicketWork>>(phase)
+      .with('Init', 'Follower', () => (x, { body, from }) => onRejectedInInitOrFollower(x, body as Rejected, from))
+      .with('Candidate', () => (x, { body, from }) => onRejectedInCandidate(x, body as Rejected, from))
+      .with('Leader', () => (x, { body, from }) => onRejectedInLeader(x, body as Rejected, from))
+      .exhaustive())
+    .with('ConfirmSiteOff', () => x => onConfirmSiteOff(x))
     .with('delay', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onDelay(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
@@ -675,11 +774,6 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .with('Candidate', () => (x, { body, from }) => onVoteForInCandidate(x, body as VoteFor, from))
       .with('Follower', () => (x, { body, from }) => onVoteForInFollower(x, body as VoteFor, from))
       .with('Init', 'Leader', () => ignoring('the election is over'))
-      .exhaustive())
-    .with('Rejected', () => match<TicketPhase, Reaction<TicketWork>>(phase)
-      .with('Candidate', () => (x, { body, from }) => onRejectedInCandidate(x, body as Rejected, from))
-      .with('Leader', () => (x, { body, from }) => onRejectedInLeader(x, body as Rejected, from))
-      .with('Init', 'Follower', () => ignoring('this member has no request outstanding'))
       .exhaustive())
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
     .with('again', () => match<TicketPhase, Reaction<TicketWork>>(phase)
@@ -695,35 +789,35 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
-  if (x.asked(184, state.electorate === null)) {
-    state.round = x.wrote(185, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:74:38'))
+  if (x.asked(223, state.electorate === null)) {
+    state.round = x.wrote(224, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:81:38'))
   }
-  state.electorate = x.wrote(186, now)
+  state.electorate = x.wrote(225, now)
   outwaitLongerLeases(
     x,
     max(
       concat(
         List.of<number>(0),
         new List<number>(
-          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:76:37')),
+          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:83:37')),
         ),
       ),
-      'spec/ticket/electorate.mu:76:25',
+      'spec/ticket/electorate.mu:83:25',
     ),
   )
   recallPromise(x)
   endBlankWait(x)
-  if (x.asked(187, !mayOwn(x, self))) {
-    state.grantWaits = x.wrote(188, false)
+  if (x.asked(226, !mayOwn(x, self))) {
+    state.grantWaits = x.wrote(227, false)
   }
-  if (x.asked(189, state.grantWaits && mayStand(x, 'Admin'))) {
+  if (x.asked(228, state.grantWaits && mayStand(x, 'Admin'))) {
     elect(x, 'Admin')
   }
-  if (!x.asked(190, state.phase === 'Leader')) return x.refuse(190) // only the owner counts acknowledgements
-  state.takers = x.wrote(191, keepKeys(state.takers, now.candidates))
-  if (x.asked(192, now.version !== before2.version || !same(now.voters, before2.voters))) {
+  if (!x.asked(229, state.phase === 'Leader')) return x.refuse(229) // only the owner counts acknowledgements
+  state.takers = x.wrote(230, keepKeys(state.takers, now.candidates))
+  if (x.asked(231, now.version !== before2.version || !same(now.voters, before2.voters))) {
     sendHeartbeat(x)
-  } else if (x.asked(193, state.asked === 'OfHeartbeat')) {
+  } else if (x.asked(232, state.asked === 'OfHeartbeat')) {
     sendRequest(
       x,
       'OfHeartbeat',
@@ -734,53 +828,52 @@ function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChang
 
 /** spec/ticket/electorate.mu */
 function onCheckLease(x: TicketWork): void {
-  const { state } = x
-  x.emit(LeaseChecked$({
-    kind: 'LeaseChecked',
-    facts: leaseFacts(
-      x,
-      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:112:75', expires) > 0,
-    ),
-  }))
+  reportLease(x)
 }
 
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(194, config.volatile || config.floating)) {
+  if (x.asked(233, config.volatile || config.floating)) {
     clearStoredState(x)
   }
-  if (!x.asked(195, !config.floating)) return x.refuse(195) // a floating member waits for the state in its cluster
-  if (x.asked(196, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(197, state.term)
+  if (!x.asked(234, !config.floating)) return x.refuse(234) // a floating member waits for the state in its cluster
+  if (x.asked(235, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(236, state.term)
   }
-  if (x.asked(198, tracksVacancy(x) && state.leader === self)) {
-    state.vacant = x.wrote(199, true)
+  if (x.asked(237, tracksVacancy(x) && state.leader === self)) {
+    state.vacant = x.wrote(238, true)
   }
-  state.promisedFor = x.wrote(200, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '239:37')))
-  if (x.asked(201, isBlank(x))) {
-    x.arm(restartWait, delay(state.promisedFor, '240:20'))
+  state.promisedFor = x.wrote(239, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '248:37')))
+  if (x.asked(240, isBlank(x))) {
+    x.arm(restartWait, delay(state.promisedFor, '249:20'))
   }
-  if (x.asked(202, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(203, true)
+  if (x.asked(241, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(242, true)
   }
-  state.unverified = x.wrote(204, waitsForStop(x) && state.active && config.assisted)
-  if (x.asked(205, withholdsVoteWhileActive(x) && state.active)) {
-    x.arm(hold, delay(state.promisedFor, '243:48'))
+  state.unverified = x.wrote(243, waitsForStop(x) && state.active && config.assisted)
+  if (x.asked(244, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(hold, delay(state.promisedFor, '252:48'))
   }
-  if (x.asked(206, state.granted && !revokesOldGrant(x))) {
+  state.keepsGrant = x.wrote(245, strict(x) && state.granted && (state.holding || state.spokeBooth))
+  state.spokeBooth = x.wrote(246, !strict(x))
+  if (x.asked(247, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(207, state.active)) {
+  } else if (x.asked(248, state.active)) {
     writeGrant(x, false)
   }
-  if (x.asked(208, waitsAfterRevoke(x) && state.revoked)) {
+  if (x.asked(249, waitsAfterRevoke(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(209, state.leader !== null && state.leader !== self)) {
-    x.become(210, 'Follower')
-    if (x.asked(211, guardsPromisedTerm(x))) {
-      state.pledged = x.wrote(212, Math.max(state.term, state.lastOwned))
+  const it = state.held
+  if (it !== null) {
+    state.leader = x.wrote(250, it.site)
+  } else {}
+  if (x.asked(251, state.leader !== null && state.leader !== self)) {
+    x.become(252, 'Follower')
+    if (x.asked(253, guardsPromisedTerm(x))) {
+      state.pledged = x.wrote(254, Math.max(state.term, state.lastOwned))
     }
-    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '251:7'))
+    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '263:7'))
   } else {
     x.arm(retryTimeout, config.timeout)
     inquireLater(x)
@@ -793,33 +886,48 @@ function onRestartWait(x: TicketWork): void {
 }
 
 /** spec/ticket/floating.mu */
+function onPromiseStored(x: TicketWork, { promise: stored }: PromiseStored): void {
+  const { state } = x
+  if (x.asked(255, same(stored, longPromise(x)))) {
+    state.storedPromise = x.wrote(256, stored)
+  }
+}
+
+/** spec/ticket/floating.mu */
 function onResume(
   x: TicketWork,
-  { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
+  { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse, promise: stored }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(213, config.floating && !state.resumed)) return x.refuse(213) // the member has its own state
-  state.resumed = x.wrote(214, true)
-  state.revoked = x.wrote(215, wasRevoked)
-  state.revoking = x.wrote(216, wasRevoking)
-  state.vacant = x.wrote(217, inUse && !state.revoked)
-  if (x.asked(218, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(219, last2)
+  if (!x.asked(257, config.floating && !state.resumed)) return x.refuse(257) // the member has its own state
+  state.resumed = x.wrote(258, true)
+  state.revoked = x.wrote(259, wasRevoked)
+  state.revoking = x.wrote(260, wasRevoking)
+  state.vacant = x.wrote(261, inUse && !state.revoked)
+  if (x.asked(262, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(263, last2)
   }
-  if (x.asked(220, state.revoked)) {
-    state.term = x.wrote(221, last2)
-    state.committed = x.wrote(222, last2)
+  if (x.asked(264, state.revoked)) {
+    state.term = x.wrote(265, last2)
+    state.committed = x.wrote(266, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(223, true)
-  if (x.asked(224, state.principal)) {
+  if (stored !== null) {
+    state.promisedFor = x.wrote(267, Math.max(state.promisedFor, stored.length))
+    if (x.asked(268, validFor === 0)) {
+      state.held = x.wrote(269, stored.held)
+    }
+  } else {}
+  state.storedPromise = x.wrote(270, stored)
+  state.active = x.wrote(271, true)
+  if (x.asked(272, state.principal)) {
     joinProtocol(x)
   }
-  if (x.asked(225, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(273, state.principal && validFor > 0 && !state.revoked)) {
     markComplete(x)
-    state.granted = x.wrote(226, true)
-    state.vacant = x.wrote(227, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/floating.mu:27:7'))
+    state.granted = x.wrote(274, true)
+    state.vacant = x.wrote(275, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/floating.mu:44:7'))
     elect(x, 'Reacquire')
   } else {
     writeGrant(x, false)
@@ -833,31 +941,31 @@ function onCandidacyChanged(
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(228, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(276, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(229, newOffer)
-  state.value = x.wrote(230, bid)
-  state.willing = x.wrote(231, isWilling)
-  state.principal = x.wrote(232, actsForSite)
-  if (x.asked(233, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(277, newOffer)
+  state.value = x.wrote(278, bid)
+  state.willing = x.wrote(279, isWilling)
+  state.principal = x.wrote(280, actsForSite)
+  if (x.asked(281, isSilent(x) && !wasSilent)) {
     leaveProtocol(x)
-  } else if (x.asked(234, wasSilent && !isSilent(x))) {
+  } else if (x.asked(282, wasSilent && !isSilent(x))) {
     joinProtocol(x)
   }
-  if (x.asked(235, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(283, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // this site has no reason to start an election
   if (!x.asked(
-    236,
+    284,
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
-  )) return x.refuse(236)
-  state.vacant = x.wrote(237, true)
-  if (x.asked(238, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
+  )) return x.refuse(284)
+  state.vacant = x.wrote(285, true)
+  if (x.asked(286, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
     x.arm(retryTimeout, config.timeout)
   }
-  if (x.asked(239, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
+  if (x.asked(287, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
@@ -865,7 +973,7 @@ function onCandidacyChanged(
 /** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(240, state.leader === null && !has(state.armed, retryTimeout))) {
+  if (x.asked(288, state.leader === null && !has(state.armed, retryTimeout))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
@@ -874,15 +982,15 @@ function onAbstain(x: TicketWork): void {
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
-  if (!x.asked(241, state.retry < config.retries)) return x.refuse(241)
-  state.retry = x.wrote(242, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
+  if (!x.asked(289, state.retry < config.retries)) return x.refuse(289)
+  state.retry = x.wrote(290, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
   announceRelease(x)
 }
 
 /** spec/ticket/handover.mu */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
-  if (!x.asked(243, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(243)
+  if (!x.asked(291, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(291)
   release(x)
 }
 
@@ -890,28 +998,28 @@ function onSiteUnavailable(x: TicketWork): void {
 function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(244, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(244)
-  if (!x.asked(245, !isSilent(x))) return x.refuse(245) // another partition may act for this site
+  if (!x.asked(292, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(292)
+  if (!x.asked(293, !isSilent(x))) return x.refuse(293) // another partition may act for this site
   const unowned = ordersByLastOwned(x) && state.leader === null && theirs >= state.lastOwned
   // the sender is not the owner
-  if (!x.asked(246, state.revoked || state.leader === peer || unowned)) return x.refuse(246)
+  if (!x.asked(294, state.revoked || state.leader === peer || unowned)) return x.refuse(294)
   // the ticket was granted again after that revoke
   if (!x.asked(
-    247,
+    295,
     state.revoked || !guardsPromisedTerm(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(247)
-  if (x.asked(248, !state.revoked)) {
+  )) return x.refuse(295)
+  if (x.asked(296, !state.revoked)) {
     markRevoked(x, theirs)
-    if (x.asked(249, waitsAfterRevoke(x) && !drained)) {
+    if (x.asked(297, waitsAfterRevoke(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(250, state.revoking)) {
+    if (x.asked(298, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(251, ordersByLastOwned(x))) {
+  if (x.asked(299, ordersByLastOwned(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(252, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(300, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
@@ -923,36 +1031,36 @@ function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke,
  */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
-  state.grantWaits = x.wrote(253, false)
+  state.grantWaits = x.wrote(301, false)
   const owner = state.leader
   matched: {
     {
-      if (x.asked(254, isSilent(x))) {
+      if (x.asked(302, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(255, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(303, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(256, !isSite(x))) {
+      if (x.asked(304, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: sites(x), term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(257, owner !== self)) {
+      if (x.asked(305, owner !== self)) {
         forwardToOwner(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(258, state.revoking)) {
+      if (x.asked(306, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -970,13 +1078,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(259, owner !== self)) {
+      if (x.asked(307, owner !== self)) {
         forwardToOwner(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(260, mayRelease(x))) {
+      if (x.asked(308, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -989,12 +1097,16 @@ function onReleaseTicket(x: TicketWork): void {
 /** The sender repeats the command until it has completed. (spec/ticket/handover.mu) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(261, isSite(x) && !isSilent(x))) return x.refuse(261) // this member cannot own the ticket
+  if (x.asked(309, command === 'ToEndHold' && !isSilent(x))) {
+    answerSiteOff(x, theirs, peer)
+    return
+  }
+  if (!x.asked(310, isSite(x) && !isSilent(x))) return x.refuse(310) // this member cannot own the ticket
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(262, ours && command === 'ToRevoke')) {
+  if (x.asked(311, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(263, ours && mayRelease(x))) {
+  } else if (x.asked(312, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1005,12 +1117,15 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
- * member, which its cluster restarts on another node. (spec/ticket/handover.mu)
+ * member, which its cluster restarts on another node, and an owner with a hold. (spec/ticket/handover.mu)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(264, true)
-  if (x.asked(265, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(313, true)
+  if (x.asked(
+    314,
+    handsOverOnShutdown(x) && !config.floating && state.leader === self && !(isHeld(x) && state.granted),
+  )) {
     drain(x)
   } else {
     exit(x)
@@ -1021,9 +1136,9 @@ function onShutDown(x: TicketWork): void {
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(266, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(266)
+  if (!x.asked(315, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(315)
   if (status === 'AllStopped') {
-    state.active = x.wrote(267, false)
+    state.active = x.wrote(316, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -1031,8 +1146,8 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(268, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(269, false)
+  if (x.asked(317, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(318, false)
   }
   handOver(x)
 }
@@ -1040,14 +1155,16 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
 /** spec/ticket/site-grant.mu */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(270, false)
+  state.active = x.wrote(319, false)
   handOver(x)
 }
 
 /** spec/ticket/site-grant.mu */
 function onHold(x: TicketWork): void {
-  const { state } = x
-  if (x.asked(271, state.phase !== 'Leader')) {
+  const { config, state } = x
+  if (x.asked(320, mayLinger(x))) {
+    x.arm(hold, config.timeout)
+  } else if (x.asked(321, state.phase !== 'Leader')) {
     exit(x)
   }
 }
@@ -1058,20 +1175,20 @@ function onHold(x: TicketWork): void {
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(272, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(273, self)
-    state.term = x.wrote(274, Math.max(state.term, theirs))
-    state.committed = x.wrote(275, state.term)
-    state.lastOwned = x.wrote(276, Math.max(state.lastOwned, theirs))
+  if (x.asked(322, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(323, self)
+    state.term = x.wrote(324, Math.max(state.term, theirs))
+    state.committed = x.wrote(325, state.term)
+    state.lastOwned = x.wrote(326, Math.max(state.lastOwned, theirs))
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(277, state.phase !== 'Leader')) return x.refuse(277) // the next renewal replaces the grant
-  state.active = x.wrote(278, true)
-  if (x.asked(279, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(327, state.phase !== 'Leader')) return x.refuse(327) // the next renewal replaces the grant
+  state.active = x.wrote(328, true)
+  if (x.asked(329, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     writeGrant(x, false)
   } else {
-    state.granted = x.wrote(280, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:64:7'))
+    state.granted = x.wrote(330, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:68:7'))
   }
 }
 
@@ -1081,27 +1198,24 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
  */
 function onHandGrantFound(x: TicketWork): void {
   const { config, self, state } = x
-  state.active = x.wrote(281, true)
+  state.active = x.wrote(331, true)
   if (x.asked(
-    282,
+    332,
     keepsHandGrant(x) &&
       (state.leader ?? self) === self &&
       !(state.revoked || state.revoking || state.leaving || isSilent(x)),
   )) {
-    state.granted = x.wrote(283, true)
-    state.vacant = x.wrote(284, true)
+    state.granted = x.wrote(333, true)
+    state.vacant = x.wrote(334, true)
     x.arm(inherited, config.expire)
     x.arm(
       hold,
       delay(
-        int(
-          int(2 * config.expire, 'spec/ticket/site-grant.mu:75:20') + config.acquireAfter,
-          'spec/ticket/site-grant.mu:75:20',
-        ),
-        'spec/ticket/site-grant.mu:75:7',
+        int(int(2 * config.expire, 'spec/ticket/site-grant.mu:79:20') + stopTime(x), 'spec/ticket/site-grant.mu:79:20'),
+        'spec/ticket/site-grant.mu:79:7',
       ),
     )
-    if (x.asked(285, state.phase === 'Init' || state.phase === 'Follower')) {
+    if (x.asked(335, state.phase === 'Init' || state.phase === 'Follower')) {
       elect(x, 'Reacquire')
     }
   } else {
@@ -1117,7 +1231,7 @@ function onInherited(x: TicketWork): void {
 /** spec/ticket/status-exchange.mu */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(286, !isSilent(x))) return x.refuse(286) // another partition may act for this site
+  if (!x.asked(336, !isSilent(x))) return x.refuse(336) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -1133,7 +1247,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
     peer,
   )
   if (x.asked(
-    287,
+    337,
     pollsOffers(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1151,36 +1265,36 @@ function onMyIndex(
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(288, !isSilent(x))) return x.refuse(288) // another partition may act for this site
-  if (x.asked(289, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (!x.asked(338, !isSilent(x))) return x.refuse(338) // another partition may act for this site
+  if (x.asked(339, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
   if (x.asked(
-    290,
+    340,
     tracksVacancy(x) && (isVacant || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(291, true)
+    state.vacant = x.wrote(341, true)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(292, validFor > 0 && !isOver(x, theirs))) return x.refuse(292) // the peer knows of no current owner
-  if (!x.asked(293, !has(state.armed, expires))) return x.refuse(293) // this member already knows of a lease
+  if (!x.asked(342, validFor > 0 && !isOver(x, theirs))) return x.refuse(342) // the peer knows of no current owner
+  if (!x.asked(343, !has(state.armed, expires))) return x.refuse(343) // this member already knows of a lease
   matched: {
     if (owner === null) {
       x.ignore('the ticket has no owner')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(294, owner === self)) {
+      if (x.asked(344, owner === self)) {
         x.ignore('the lease is that of an earlier incarnation of this member')
         break matched
       }
     }
     if (owner !== null) {
-      follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
-      if (x.asked(295, state.electorate !== null)) {
+      follow(x, owner, theirs, Math.min(config.expire, inOwnUnit(x, validFor, peer)), peer)
+      if (x.asked(345, state.electorate !== null)) {
         recallPromise(x)
       }
       break matched
@@ -1196,21 +1310,36 @@ function onMyIndex(
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // the ticket is known to be in use, or this member does not act for its site
-  if (!x.asked(296, isIdle(x) && !isSilent(x))) return x.refuse(296)
+  if (!x.asked(346, isIdle(x) && !isSilent(x))) return x.refuse(346)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(
     inquiry,
-    delay(int(config.timeout * int(config.retries + 1, '213:37'), '213:19'), 'spec/ticket/status-exchange.mu:69:5'),
+    delay(int(config.timeout * int(config.retries + 1, '222:37'), '222:19'), 'spec/ticket/status-exchange.mu:69:5'),
   )
 }
 
 /** spec/ticket/lease.mu */
 function onExpiresInFollower(x: TicketWork): void {
-  const { config } = x
-  if (x.asked(297, promiseCoversStop(x) || config.acquireAfter === 0)) {
-    loseOwner(x, 'TicketLost')
+  const { config, state } = x
+  const it = state.held
+  if (it !== null) {
+    x.arm(expires, config.timeout)
+    x.send(
+      Rejected$({ kind: 'Rejected', result: 'TermStillValid', leader: it.site, term: it.term, validFor: 0 }),
+      it.site,
+    )
   } else {
-    x.arm(lost, config.acquireAfter)
+    if (x.asked(347, promiseCoversStop(x) || config.likeBoothd && config.acquireAfter === 0)) {
+      loseOwner(x, 'TicketLost')
+    } else {
+      x.arm(
+        lost,
+        delay(
+          int(config.acquireAfter + (config.likeBoothd ? 0 : config.renewalFreq), '195:16'),
+          'spec/ticket/lease.mu:44:7',
+        ),
+      )
+    }
   }
 }
 
@@ -1227,7 +1356,7 @@ function onExpiresInLeader(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(298, config.assisted)) {
+  if (x.asked(348, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   sendHeartbeat(x)
@@ -1236,69 +1365,76 @@ function onRenew(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onClockStepped(x: TicketWork): void {
   const { state } = x
-  state.stepped = x.wrote(299, true)
+  state.stepped = x.wrote(349, true)
   sendHeartbeat(x)
 }
 
 /** spec/ticket/lease.mu */
 function onAck(
   x: TicketWork,
-  { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
+  { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival, holds }: Ack,
   peer: NodeId,
 ): void {
   const { self, state } = x
   if (x.asked(
-    300,
+    350,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
+    if (x.asked(351, holds && state.asksForHold)) {
+      noteHolder(x, peer)
+    }
     recordOffer(x, rival, peer)
   }
   // no such acknowledgement is awaited
   if (!x.asked(
-    301,
+    352,
     state.asked === request &&
       (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(301)
+  )) return x.refuse(352)
   // the acknowledgement is for another heartbeat
-  if (!x.asked(302, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(302)
-  if (!x.asked(303, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(303) // this site is being retired
+  if (!x.asked(353, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(353)
+  if (!x.asked(354, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(354) // this site is being retired
   // the lease is over
   if (!x.asked(
-    304,
+    355,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
-      x.left('spec/ticket/lease.mu:109:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:109:97', expires) > 0,
-  )) return x.refuse(304)
-  state.acked = x.wrote(305, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(306, blank && discountsBlankMembers(x) && !state.confirmed)) {
-    state.blanks = x.wrote(307, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket/lease.mu:126:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:126:97', expires) > 0,
+  )) return x.refuse(355)
+  state.acked = x.wrote(356, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(357, blank && discountsBlankMembers(x) && !state.confirmed)) {
+    state.blanks = x.wrote(358, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(308, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(309, subset(sites(x), state.acked))) {
+  state.unanswered = x.wrote(359, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(360, subset(sites(x), state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(310, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(361, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      311,
+      362,
       isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(sites(x), state.acked),
     )
-    if (x.asked(312, !isSoleOwner(x))) {
-      if (x.asked(313, has(state.armed, commit))) {
+    if (x.asked(363, !isSoleOwner(x))) {
+      if (x.asked(364, has(state.armed, commit))) {
         x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
       }
-    } else if (x.asked(314, wereBoundTogether(x))) {
+    } else if (x.asked(365, wereBoundTogether(x))) {
       confirm(x)
     } else {
-      state.ackedBefore = x.wrote(315, union(state.ackedBefore, state.acked))
+      state.ackedBefore = x.wrote(366, union(state.ackedBefore, state.acked))
       sendHeartbeat(x)
     }
-  } else if (x.asked(316, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(367, request === 'OfUpdate' && guardsUpdates(x))) {
+    if (x.asked(368, isMajority(x, state.acked) && has(state.armed, pendingLease))) {
+      extendLease(x)
+    }
+  } else if (x.asked(369, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(317, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(370, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(318, subset(members(x), state.acked))) {
-    state.asked = x.wrote(319, null)
+  if (x.asked(371, subset(members(x), state.acked))) {
+    state.asked = x.wrote(372, null)
     x.cancel(retryTimeout)
   }
 }
@@ -1316,30 +1452,31 @@ function onStopping(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onHeartbeat(
   x: TicketWork,
-  { term: theirs, validFor, round: theirRound, incarnation }: Heartbeat,
+  { term: theirs, validFor, round: theirRound, incarnation, holds }: Heartbeat,
   peer: NodeId,
 ): void {
   const { state } = x
-  if (!x.asked(320, !isSilent(x))) return x.refuse(320) // another partition may act for this site
+  if (!x.asked(373, !isSilent(x))) return x.refuse(373) // another partition may act for this site
   // the sender may count another majority
-  if (!x.asked(321, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(321)
+  if (!x.asked(374, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(374)
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(322, isOver(x, theirs))) {
-    if (x.asked(323, catchesUpOnTerm(x))) {
+  if (x.asked(375, isOver(x, theirs))) {
+    if (x.asked(376, catchesUpOnTerm(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(324, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(377, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
     if (x.asked(
-      325,
+      378,
       state.phase === 'Leader' && yieldsToMajority(x) && theirs > state.term && state.asked !== 'OfHeartbeat',
     )) {
       sendHeartbeat(x)
     }
-  } else if (x.asked(326, other && theirs < state.term)) {
+  } else if (x.asked(379, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     promise(x, peer, theirs, leaseOf(x, peer, validFor))
+    noteHold(x, peer, theirs, holds)
     acknowledge(x, 'OfHeartbeat', theirRound, peer)
   }
 }
@@ -1347,15 +1484,117 @@ function onHeartbeat(
 /** spec/ticket/lease.mu */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(327, !isSilent(x))) return x.refuse(327) // another partition may act for this site
-  if (!x.asked(328, !isOver(x, theirs))) return x.refuse(328) // the term of the update is over
-  if (x.asked(329, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(380, !isSilent(x))) return x.refuse(380) // another partition may act for this site
+  if (!x.asked(381, !isOver(x, theirs))) return x.refuse(381) // the term of the update is over
+  if (x.asked(382, state.leader !== null && state.leader !== peer)) {
+    endHoldBefore(x, theirs)
     reject(x, 'TermStillValid', peer)
   } else {
-    follow(x, peer, theirs, validFor, peer)
+    follow(x, peer, theirs, inOwnUnit(x, validFor, peer), peer)
     recallPromise(x)
     writeGrant(x, false)
     acknowledge(x, 'OfUpdate', 0, peer)
+  }
+}
+
+/**
+ * A resource that a change has deleted may still be stopping, so only an idle cluster needs less time than before.
+ * (spec/ticket/stop-time.mu)
+ */
+function onSiteMeasured(x: TicketWork, { need: now, epoch, isIdle: isIdle2 }: SiteMeasured): void {
+  const { state } = x
+  const before2 = need(x)
+  const isFirst = state.measured === null
+  state.measured = x.wrote(383, isIdle2 ? now : alter(now, { time: Math.max(now.time, (state.measured ?? now).time) }))
+  const it = state.allowed
+  matched: {
+    if (it !== null) {
+      if (x.asked(384, epoch > it.epoch)) {
+        state.allowed = x.wrote(385, null)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  if (!x.asked(386, isFirst || !same(need(x), before2))) return x.refuse(386) // nothing has changed
+  announceNeed(x, before2)
+  if (!x.asked(387, isFirst)) return x.refuse(387) // no election has waited for this
+  if (x.asked(388, state.grantWaits)) {
+    elect(x, 'Admin')
+  } else if (x.asked(389, state.granted && state.phase !== 'Leader' && state.phase !== 'Candidate')) {
+    elect(x, 'Reacquire')
+  }
+}
+
+/** spec/ticket/stop-time.mu */
+function onAskConsent(x: TicketWork, { need: next, epoch }: AskConsent): void {
+  const { config, state } = x
+  const before2 = need(x)
+  state.requested = x.wrote(390, joined(state.requested, Consent$({ need: next, epoch })))
+  x.arm(
+    consent,
+    delay(
+      promiseCoversStop(x)
+        ? Math.min(
+            20000,
+            int(
+              config.timeout * int(config.retries + 1, 'spec/ticket/stop-time.mu:61:76'),
+              'spec/ticket/stop-time.mu:61:58',
+            ),
+          )
+        : 0,
+      'spec/ticket/stop-time.mu:61:5',
+    ),
+  )
+  announceNeed(x, before2)
+  giveConsent(x)
+}
+
+/** spec/ticket/stop-time.mu */
+function onConsent(x: TicketWork): void {
+  const { state } = x
+  if (!x.asked(391, state.requested !== null)) return x.refuse(391) // no change waits
+  const it = state.requested
+  if (it !== null) {
+    const before2 = need(x)
+    state.requested = x.wrote(392, null)
+    x.emit(ConsentAnswered$({ kind: 'ConsentAnswered', need: it.need, isGiven: false }))
+    announceNeed(x, before2)
+  } else {}
+}
+
+/**
+ * A member that gets no heartbeats reminds the site of its hold. That site may have stopped its resources without owning the ticket again.
+ * (spec/ticket/hold.mu)
+ */
+function onRejectedInInitOrFollower(
+  x: TicketWork,
+  { leader: owner, term: theirs, validFor }: Rejected,
+  peer: NodeId,
+): void {
+  const { self, state } = x
+  // this member has no request outstanding
+  if (!x.asked(393, owner === self && validFor === 0 && state.measured !== null)) return x.refuse(393)
+  if (!x.asked(394, !state.active && !isSilent(x))) return x.refuse(394) // the hold is still needed
+  state.lastOwned = x.wrote(395, Math.max(state.lastOwned, theirs))
+  x.send(Forward$({ kind: 'Forward', command: 'ToEndHold', term: theirs }), peer)
+}
+
+/** spec/ticket/hold.mu */
+function onConfirmSiteOff(x: TicketWork): void {
+  const { self, state } = x
+  if (x.asked(396, state.leader === self)) {
+    x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
+  } else {
+    endHoldBefore(x, int(knownTerm(x) + 1, 'spec/ticket/hold.mu:72:21'))
+    x.emit(Delegate$({
+      kind: 'Delegate',
+      command: 'ToEndHold',
+      owners: without(others(x), setOf<NodeId>([state.leader ?? self])),
+      term: knownTerm(x),
+    }))
   }
 }
 
@@ -1371,35 +1610,35 @@ function onDelay(x: TicketWork): void {
  */
 function onEligibilityChecked(x: TicketWork, { obstacle, available }: EligibilityChecked): void {
   const { config, self, state } = x
-  if (!x.asked(330, state.consulting)) return x.refuse(330) // it is decided
-  state.consulting = x.wrote(331, false)
+  if (!x.asked(397, state.consulting)) return x.refuse(397) // it is decided
+  state.consulting = x.wrote(398, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(332, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(399, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(333, state.reason === 'Admin')) {
+      if (x.asked(400, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(334, false)
+        state.forced = x.wrote(401, false)
         x.cancel(commit)
-        state.reason = x.wrote(335, 'TicketLost')
+        state.reason = x.wrote(402, 'TicketLost')
       }
-      if (x.asked(336, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(337, null)
+      if (x.asked(403, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
+        state.leader = x.wrote(404, null)
       }
-      if (x.asked(338, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(405, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(retryTimeout, config.timeout)
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:41:5')
+    unmatched('spec/ticket/election.mu:42:5')
   }
 }
 
@@ -1410,17 +1649,17 @@ function onRequestVote(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(339, !isSilent(x))) return x.refuse(339) // another partition may act for this site
-  if (!x.asked(340, mayOwn(x, peer))) return x.refuse(340) // the sender is not a site of the registry
+  if (!x.asked(406, !isSilent(x))) return x.refuse(406) // another partition may act for this site
+  if (!x.asked(407, mayOwn(x, peer))) return x.refuse(407) // the sender is not a site of the registry
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !honoursRunningLease(x)
-  if (x.asked(341, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(408, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || ordersByLastOwned(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(342, state.revoked && outdated)) {
+  if (x.asked(409, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1431,14 +1670,14 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(343, owned && !givenAway)) {
+  } else if (x.asked(410, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
   } else if (x.asked(
-    344,
+    411,
     theirs < knownTerm(x) || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
   )) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(345, !has(state.armed, hold))) {
+  } else if (x.asked(412, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
@@ -1451,22 +1690,22 @@ function onVoteForInCandidate(
 ): void {
   const { config, self, state } = x
   // the vote is not for this election
-  if (!x.asked(346, choice !== null && theirs === state.term)) return x.refuse(346)
-  if (!x.asked(347, countsVote(x, peer, incarnation))) return x.refuse(347) // the voter may have another file
-  state.votes = x.wrote(348, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(413, choice !== null && theirs === state.term)) return x.refuse(413)
+  if (!x.asked(414, countsVote(x, peer, incarnation))) return x.refuse(414) // the voter may have another file
+  state.votes = x.wrote(415, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x) && mayOwn(x, peer)
-  if (x.asked(349, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(350, int(state.deferred + 1, 'spec/ticket/election.mu:155:19'))
-    state.votedFor = x.wrote(351, null)
-    state.committed = x.wrote(352, state.term)
-    x.become(353, 'Follower')
+  if (x.asked(416, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(417, int(state.deferred + 1, 'spec/ticket/election.mu:156:19'))
+    state.votedFor = x.wrote(418, null)
+    state.committed = x.wrote(419, state.term)
+    x.become(420, 'Follower')
     x.arm(
       retryTimeout,
-      delay(int(3 * config.timeout, 'spec/ticket/election.mu:159:28'), 'spec/ticket/election.mu:159:7'),
+      delay(int(3 * config.timeout, 'spec/ticket/election.mu:160:28'), 'spec/ticket/election.mu:160:7'),
     )
   } else if (x.asked(
-    354,
-    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:160:48') > size(members(x)),
+    421,
+    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:161:48') > size(members(x)),
   )) {
     win(x)
   }
@@ -1480,12 +1719,12 @@ function onVoteForInFollower(
 ): void {
   const { state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(355, isLatest(x, peer, incarnation))) return x.refuse(355)
+  if (!x.asked(422, isLatest(x, peer, incarnation))) return x.refuse(422)
   // the election is over
   if (!x.asked(
-    356,
+    423,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(356)
+  )) return x.refuse(423)
   loseOwner(x, 'StepDown')
 }
 
@@ -1498,64 +1737,70 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(357, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(424, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(358, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(425, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(359, owner === self)) {
+      if (x.asked(426, owner === self)) {
         // the peer names this site as the owner
-        if (!x.asked(360, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(360)
+        if (!x.asked(427, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(427)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(361, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(428, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(362, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(429, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('the peer has missed the revoke')
         break matched
       }
     }
     if (owner !== null) {
-      follow(x, owner, theirs, Math.max(validFor, rechecksSoon(x) ? config.recheck : config.timeout), peer)
+      follow(
+        x,
+        owner,
+        theirs,
+        Math.max(inOwnUnit(x, validFor, peer), rechecksSoon(x) ? config.recheck : config.timeout),
+        peer,
+      )
       break matched
     }
     if (owner === null) {
-      if (x.asked(363, result === 'YouOutdated')) {
-        x.become(364, 'Init')
+      if (x.asked(430, result === 'YouOutdated')) {
+        x.become(431, 'Init')
         resetForOwner(x, null)
-        state.revoked = x.wrote(365, true)
+        state.revoked = x.wrote(432, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(366, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(433, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(367, state.granted)) {
+        if (x.asked(434, state.granted)) {
           writeGrant(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(368, 'Follower')
-        state.votedFor = x.wrote(369, null)
+        x.become(435, 'Follower')
+        state.votedFor = x.wrote(436, null)
         x.cancel(retryTimeout)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:216:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:222:9', 0))
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:183:5')
+    unmatched('spec/ticket/election.mu:184:5')
   }
 }
 
@@ -1569,53 +1814,53 @@ function onRejectedInLeader(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (x.asked(370, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
-    if (x.asked(371, theirs > state.term)) {
+  if (x.asked(437, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
+    if (x.asked(438, theirs > state.term)) {
       noteSuccessor(x, peer)
     }
     return
   }
   // the rejection answers an earlier request
   if (!x.asked(
-    372,
+    439,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(372)
-  if (!x.asked(373, x.left('spec/ticket/election.mu:230:10', expires) > 0)) return x.refuse(373) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:231:12'))
-  state.lastOwned = x.wrote(374, state.term)
+  )) return x.refuse(439)
+  if (!x.asked(440, x.left('spec/ticket/election.mu:236:10', expires) > 0)) return x.refuse(440) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:237:12'))
+  state.lastOwned = x.wrote(441, state.term)
   sendHeartbeat(x)
 }
 
 /** spec/ticket/election.mu */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(375, !isSite(x))) {
+  if (x.asked(442, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(376, isSilent(x))) {
+  } else if (x.asked(443, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(377, isContradicted(x) && !state.granted && (state.leader ?? self) === self)) {
+  } else if (x.asked(444, isContradicted(x) && !state.granted && (state.leader ?? self) === self)) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
-  } else if (x.asked(378, immediate && isGrantPending(x))) {
+  } else if (x.asked(445, immediate && isGrantPending(x))) {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
     endWaits(x)
-    if (x.asked(379, state.confirmed)) {
+    if (x.asked(446, state.confirmed)) {
       commitTicket(x)
     } else {
       sendHeartbeat(x)
     }
-  } else if (x.asked(380, state.leader !== null || state.revoking)) {
+  } else if (x.asked(447, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(381, !mayOwn(x, self))) {
+  } else if (x.asked(448, !mayOwn(x, self))) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    if (x.asked(382, immediate)) {
+    if (x.asked(449, immediate)) {
       endWaits(x)
     } else {
-      state.forced = x.wrote(383, false)
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '193:18'), 'spec/ticket/election.mu:278:9'))
+      state.forced = x.wrote(450, false)
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '202:18'), 'spec/ticket/election.mu:283:9'))
     }
-    if (x.asked(384, state.phase !== 'Candidate')) {
+    if (x.asked(451, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
@@ -1623,28 +1868,28 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
 
 function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(385, int(2 * mine(x), '318:8') > size(members(x)))) {
+  if (x.asked(452, int(2 * mine(x), '337:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
-      386,
-      int(2 * mine(x), '322:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
+      453,
+      int(2 * mine(x), '341:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
-      state.committed = x.wrote(387, state.term)
+      state.committed = x.wrote(454, state.term)
     }
-    x.become(388, 'Follower')
-    state.votedFor = x.wrote(389, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '327:7', 0))
+    x.become(455, 'Follower')
+    state.votedFor = x.wrote(456, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '346:7', 0))
   }
 }
 
 function onRetryTimeoutInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(390, state.leader === self)) {
+  if (x.asked(457, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(391, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(458, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(392, config.floating && state.committed < 0)) {
+  } else if (x.asked(459, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(retryTimeout, config.renewalFreq)
   } else {
@@ -1678,17 +1923,16 @@ function endBlankWait(x: TicketWork): void {
  */
 function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
-  // the wait covers every lease
-  if (!x.asked(2, has(state.armed, restartWait) && longest > state.promisedFor)) return
+  if (!x.asked(2, isBlank(x) && longest > state.promisedFor)) return // the wait covers every lease
   x.arm(
     restartWait,
     delay(
       int(
-        int(x.left('spec/ticket/electorate.mu:101:25', restartWait) + longest, 'spec/ticket/electorate.mu:101:25') -
+        int(x.left('spec/ticket/electorate.mu:108:25', restartWait) + longest, 'spec/ticket/electorate.mu:108:25') -
           state.promisedFor,
-        'spec/ticket/electorate.mu:101:25',
+        'spec/ticket/electorate.mu:108:25',
       ),
-      'spec/ticket/electorate.mu:101:5',
+      'spec/ticket/electorate.mu:108:5',
     ),
   )
   state.promisedFor = x.wrote(3, longest)
@@ -1706,6 +1950,18 @@ function recordLeaseVersion(x: TicketWork): void {
   } else {}
 }
 
+/** spec/ticket/electorate.mu */
+function reportLease(x: TicketWork): void {
+  const { state } = x
+  x.emit(LeaseChecked$({
+    kind: 'LeaseChecked',
+    facts: leaseFacts(
+      x,
+      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:121:75', expires) > 0,
+    ),
+  }))
+}
+
 function clearStoredState(x: TicketWork): void {
   const { config, state } = x
   state.leader = x.wrote(7, null)
@@ -1717,37 +1973,47 @@ function clearStoredState(x: TicketWork): void {
   state.revoking = x.wrote(13, false)
   state.vacant = x.wrote(14, false)
   state.complete = x.wrote(15, false)
-  state.promisedFor = x.wrote(16, int(config.expire + config.acquireAfter, '269:20'))
+  state.held = x.wrote(16, null)
+  state.holding = x.wrote(17, false)
+  state.spokeBooth = x.wrote(18, false)
+  state.promisedFor = x.wrote(19, int(config.expire + config.acquireAfter, '284:20'))
 }
 
 /**
  * Joins the protocol as a blank member: one that may have forgotten a lease that it promised. Without fencing, the member of another
- * partition may have promised leases until it noticed the split. A second `acquireAfter` covers that time.
+ * partition may have promised leases until it noticed the split. A second time to stop covers that.
  * (spec/ticket/floating.mu)
  */
 function joinProtocol(x: TicketWork): void {
-  const { config, state } = x
-  x.become(17, 'Init')
-  state.complete = x.wrote(18, false)
-  if (x.asked(19, !state.revoked)) {
-    state.committed = x.wrote(20, -1)
+  const { config, self, state } = x
+  x.become(20, 'Init')
+  state.complete = x.wrote(21, false)
+  if (x.asked(22, !state.revoked)) {
+    state.committed = x.wrote(23, -1)
   }
   x.arm(
     restartWait,
     delay(
-      int(
-        config.expire + int(2 * config.acquireAfter, 'spec/ticket/floating.mu:40:41'),
-        'spec/ticket/floating.mu:40:25',
-      ),
-      'spec/ticket/floating.mu:40:5',
+      int(int(2 * state.promisedFor, 'spec/ticket/floating.mu:57:25') - config.expire, 'spec/ticket/floating.mu:57:25'),
+      'spec/ticket/floating.mu:57:5',
     ),
   )
-  if (x.asked(21, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '199:16'), 'spec/ticket/floating.mu:41:17'))
+  if (x.asked(24, state.active)) {
+    x.arm(
+      hold,
+      delay(
+        Math.max(state.promisedFor, int(config.expire + stopTime(x), 'spec/ticket/floating.mu:58:47')),
+        'spec/ticket/floating.mu:58:17',
+      ),
+    )
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(retryTimeout, config.timeout)
   inquireLater(x)
+  const it = state.held
+  if (it !== null) {
+    follow(x, it.site, it.term, state.promisedFor, self)
+  } else {}
 }
 
 /**
@@ -1755,7 +2021,7 @@ function joinProtocol(x: TicketWork): void {
  * (spec/ticket/floating.mu)
  */
 function leaveProtocol(x: TicketWork): void {
-  x.become(22, 'Init')
+  x.become(25, 'Init')
   resetForOwner(x, null)
   x.cancel(restartWait)
   writeGrant(x, false)
@@ -1774,47 +2040,47 @@ function ownOffer(x: TicketWork): Offer | null {
 function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
   // bids are off, or the peer is not a site
-  if (!x.asked(23, config.assisted && has(sites(x), peer) && mayOwn(x, peer))) return
+  if (!x.asked(26, config.assisted && has(sites(x), peer) && mayOwn(x, peer))) return
   state.takers = x.wrote(
-    24,
+    27,
     wouldTake(peerOffer)
       ? merge(state.takers, mapOf<NodeId, number>([[peer, state.round]]))
       : dropKeys(state.takers, setOf<NodeId>([peer])),
   )
   state.claims = x.wrote(
-    25,
+    28,
     reclaims(peerOffer, state.value)
       ? merge(mapOf<NodeId, number>([[peer, state.round]]), state.claims)
       : dropKeys(state.claims, setOf<NodeId>([peer])),
   )
   // no fail-back is due
   if (!x.asked(
-    26,
+    29,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '211:19'), 'spec/ticket/bidding.mu:40:5'))
+  x.arm(damping, delay(int(5 * config.expire, '220:19'), 'spec/ticket/bidding.mu:40:5'))
   release(x)
 }
 
 /** spec/ticket/handover.mu */
 function release(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(27, !state.releasing)) return // a release is in progress
-  state.releasing = x.wrote(28, true)
+  if (!x.asked(30, !state.releasing)) return // a release is in progress
+  state.releasing = x.wrote(31, true)
   drain(x)
 }
 
 /** spec/ticket/handover.mu */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(29, state.released !== null)) return // the ticket has an owner again
+  if (!x.asked(32, state.released !== null)) return // the ticket has an owner again
   const last2 = state.released
   if (last2 !== null) {
     x.send(
       VoteFor$({ kind: 'VoteFor', leader: null, term: last2, offer: null, incarnation: ownIncarnation(x) }),
       others(x),
     )
-    if (x.asked(30, !state.leaving)) {
+    if (x.asked(33, !state.leaving)) {
       x.arm(announce, config.timeout)
     }
   } else {}
@@ -1823,11 +2089,12 @@ function announceRelease(x: TicketWork): void {
 /** spec/ticket/handover.mu */
 function markRevoked(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(31, last2)
-  state.lastOwned = x.wrote(32, last2)
-  x.become(33, 'Init')
+  state.committed = x.wrote(34, last2)
+  state.lastOwned = x.wrote(35, last2)
+  x.become(36, 'Init')
   resetForOwner(x, null)
-  state.revoked = x.wrote(34, true)
+  state.held = x.wrote(37, null)
+  state.revoked = x.wrote(38, true)
   inquireLater(x)
   writeGrant(x, false)
 }
@@ -1835,15 +2102,15 @@ function markRevoked(x: TicketWork, last2: number): void {
 /** spec/ticket/handover.mu */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(35, !state.revoking)) return // a revoke is in progress
-  state.revoking = x.wrote(36, true)
+  if (!x.asked(39, !state.revoking)) return // a revoke is in progress
+  state.revoking = x.wrote(40, true)
   drain(x)
 }
 
 /** spec/ticket/handover.mu */
 function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
-  if (x.asked(37, config.assisted)) {
+  if (x.asked(41, config.assisted)) {
     x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
@@ -1857,14 +2124,14 @@ function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(38, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
-  if (x.asked(39, state.granted && config.reports)) {
+  if (!x.asked(42, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
+  if (x.asked(43, state.granted && config.reports)) {
     x.emit(DrainTicket$({
       kind: 'DrainTicket',
       term: state.term,
-      validFor: x.left('spec/ticket/handover.mu:137:40', expires),
+      validFor: x.left('spec/ticket/handover.mu:142:40', expires),
     }))
-  } else if (x.asked(40, state.granted)) {
+  } else if (x.asked(44, state.granted)) {
     writeGrant(x, false)
   }
   handOver(x)
@@ -1873,33 +2140,34 @@ function drain(x: TicketWork): void {
 /** Completes the revoke, release or shutdown that waited for the resources to stop. (spec/ticket/handover.mu) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
-  if (!x.asked(41, !state.active)) return // resources may still be active
+  if (!x.asked(45, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(42, state.revoking && state.leader === self)) {
+  giveConsent(x)
+  if (x.asked(46, state.revoking && state.leader === self)) {
     markRevoked(x, state.term)
-  } else if (x.asked(43, (state.leaving || state.releasing) && state.leader === self)) {
+  } else if (x.asked(47, (state.leaving || state.releasing) && state.leader === self)) {
     loseOwner(x, 'StepDown')
     x.cancel(delayTimer)
-    state.released = x.wrote(44, state.term)
+    state.released = x.wrote(48, state.term)
     announceRelease(x)
-    if (x.asked(45, !state.leaving)) {
+    if (x.asked(49, !state.leaving)) {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '207:37'), '207:19') + config.timeout, '207:19'),
-          'spec/ticket/handover.mu:156:24',
+          int(int(config.timeout * int(config.retries + 1, '216:37'), '216:19') + config.timeout, '216:19'),
+          'spec/ticket/handover.mu:162:24',
         ),
       )
     }
-    state.term = x.wrote(46, int(state.term + 1, 'spec/ticket/handover.mu:158:15'))
+    state.term = x.wrote(50, int(state.term + 1, 'spec/ticket/handover.mu:164:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(47, state.revoking && state.revoked && state.asked === null)) {
+  if (x.asked(51, state.revoking && state.revoked && state.asked === null)) {
     beginRequest(x, 'OfRevoke')
     sendRequest(x, 'OfRevoke', others(x))
   }
-  if (x.asked(48, state.revoked && !revokesByMajority(x))) {
+  if (x.asked(52, state.revoked && !revokesByMajority(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
@@ -1908,13 +2176,13 @@ function handOver(x: TicketWork): void {
 /** spec/ticket/handover.mu */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(49, state.revoking)) {
+  if (x.asked(53, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  if (x.asked(50, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+  if (x.asked(54, state.revoking && same(result, Success$({ kind: 'Success' })))) {
     x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
   }
-  state.revoking = x.wrote(51, false)
+  state.revoking = x.wrote(55, false)
 }
 
 /**
@@ -1923,17 +2191,17 @@ function endRevoke(x: TicketWork, result: Result): void {
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(52, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(53, false)
-  state.retired = x.wrote(54, true)
+  if (!x.asked(56, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(57, false)
+  state.retired = x.wrote(58, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
 /** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu) */
 function writeGrant(x: TicketWork, grant: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(55, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(56, grant)
+  if (!x.asked(59, has(config.sites, self))) return // an arbitrator has no CIB
+  state.granted = x.wrote(60, grant)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
     granted: grant,
@@ -1943,12 +2211,12 @@ function writeGrant(x: TicketWork, grant: boolean): void {
     awaited: state.active && !grant,
   }))
   x.cancel(inherited)
-  if (x.asked(57, grant)) {
-    state.active = x.wrote(58, true)
-    state.unverified = x.wrote(59, false)
+  if (x.asked(61, grant)) {
+    state.active = x.wrote(62, true)
+    state.unverified = x.wrote(63, false)
     x.cancel(grace)
     x.cancel(hold)
-  } else if (x.asked(60, !config.reports)) {
+  } else if (x.asked(64, !config.reports)) {
     allowForStop(x)
   }
 }
@@ -1958,21 +2226,21 @@ function writeGrant(x: TicketWork, grant: boolean): void {
  * (spec/ticket/site-grant.mu)
  */
 function allowForStop(x: TicketWork): void {
-  const { config, state } = x
-  if (x.asked(61, !waitsForStop(x))) {
-    state.active = x.wrote(62, false)
-  } else if (x.asked(63, state.active && !has(state.armed, grace))) {
-    x.arm(grace, config.acquireAfter)
+  const { state } = x
+  if (x.asked(65, !waitsForStop(x))) {
+    state.active = x.wrote(66, false)
+  } else if (x.asked(67, state.active && !has(state.armed, grace))) {
+    x.arm(grace, delay(stopTime(x), 'spec/ticket/site-grant.mu:28:7'))
   }
 }
 
 /** spec/ticket/status-exchange.mu */
 function inquireLater(x: TicketWork): void {
   const { config } = x
-  if (x.asked(64, config.inquires && learnsMissedGrants(x) && isSite(x))) {
+  if (x.asked(68, config.inquires && learnsMissedGrants(x) && isSite(x))) {
     x.arm(
       inquiry,
-      delay(int(config.timeout * int(config.retries + 1, '213:37'), '213:19'), 'spec/ticket/status-exchange.mu:62:64'),
+      delay(int(config.timeout * int(config.retries + 1, '222:37'), '222:19'), 'spec/ticket/status-exchange.mu:62:64'),
     )
   }
 }
@@ -1980,11 +2248,11 @@ function inquireLater(x: TicketWork): void {
 /** This member has missed the first grant, or one that followed the revoke. (spec/ticket/status-exchange.mu) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
-  state.revoked = x.wrote(65, false)
-  state.vacant = x.wrote(66, true)
-  state.lastOwned = x.wrote(67, owned)
-  if (x.asked(68, state.asked === 'OfRevoke')) {
-    state.asked = x.wrote(69, null)
+  state.revoked = x.wrote(69, false)
+  state.vacant = x.wrote(70, true)
+  state.lastOwned = x.wrote(71, owned)
+  if (x.asked(72, state.asked === 'OfRevoke')) {
+    state.asked = x.wrote(73, null)
   }
 }
 
@@ -1997,40 +2265,36 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   const { state } = x
   const margin: number = source === owner ? stopTimeOf(x, owner) : 0
   const promised: number = promiseCoversStop(x)
-    ? Math.max(
-        x.left('spec/ticket/lease.mu:18:52', expires),
-        int(plausible(x, validFor, source) + margin, 'spec/ticket/lease.mu:18:67'),
-      )
-    : validFor
+    ? Math.max(x.left('spec/ticket/lease.mu:19:39', expires), int(validFor + margin, 'spec/ticket/lease.mu:19:54'))
+    : guardsUpdates(x) && state.leader === owner
+        ? Math.max(x.left('spec/ticket/lease.mu:20:66', expires), validFor)
+        : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
-  x.become(70, 'Follower')
+  x.become(74, 'Follower')
   resetForOwner(x, owner)
-  if (x.asked(71, guardsPromisedTerm(x))) {
-    state.pledged = x.wrote(72, latest)
+  if (x.asked(75, guardsPromisedTerm(x))) {
+    state.pledged = x.wrote(76, latest)
   }
-  if (x.asked(73, source === owner)) {
+  if (x.asked(77, source === owner)) {
     x.cancel(damping)
   }
-  state.revoked = x.wrote(74, false)
-  state.lastOwned = x.wrote(75, Math.max(state.lastOwned, theirs))
-  state.term = x.wrote(76, keepsTermsInOrder(x) ? state.lastOwned : theirs)
-  x.arm(expires, delay(promised, 'spec/ticket/lease.mu:27:5'))
-  if (x.asked(77, state.granted)) {
+  state.revoked = x.wrote(78, false)
+  state.lastOwned = x.wrote(79, Math.max(state.lastOwned, theirs))
+  state.term = x.wrote(80, keepsTermsInOrder(x) ? state.lastOwned : theirs)
+  x.arm(expires, delay(promised, 'spec/ticket/lease.mu:30:5'))
+  if (x.asked(81, state.granted)) {
     writeGrant(x, false)
   }
-  state.committed = x.wrote(78, Math.min(state.committed, theirs))
+  state.committed = x.wrote(82, Math.min(state.committed, theirs))
   endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
   exit(x)
 }
 
 /** spec/ticket/lease.mu */
 function endLease(x: TicketWork): void {
-  const { config, state } = x
-  if (x.asked(79, withholdsVoteWhileActive(x) && state.active)) {
-    x.arm(
-      hold,
-      delay(Math.max(x.left('spec/ticket/lease.mu:43:65', hold), config.acquireAfter), 'spec/ticket/lease.mu:43:48'),
-    )
+  const { state } = x
+  if (x.asked(83, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket/lease.mu:53:65', hold), stopTime(x)), 'spec/ticket/lease.mu:53:48'))
   }
   loseOwner(x, 'Reacquire')
 }
@@ -2042,42 +2306,49 @@ function endLease(x: TicketWork): void {
 function loseOwner(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
-  state.committed = x.wrote(80, state.term)
-  x.become(81, 'Follower')
+  state.committed = x.wrote(84, state.term)
+  x.become(85, 'Follower')
   resetForOwner(x, null)
-  state.vacant = x.wrote(82, tracksVacancy(x))
-  if (!x.asked(83, isSite(x))) return // an arbitrator only votes
+  state.held = x.wrote(86, null)
+  state.vacant = x.wrote(87, tracksVacancy(x))
+  if (!x.asked(88, isSite(x))) return // an arbitrator only votes
   writeGrant(x, false)
-  state.reason = x.wrote(84, why)
-  if (x.asked(85, electsEarly(x) && last2 !== self)) {
-    state.former = x.wrote(86, last2)
+  state.reason = x.wrote(89, why)
+  if (x.asked(90, electsEarly(x) && last2 !== self)) {
+    state.former = x.wrote(91, last2)
   }
-  if (x.asked(87, state.former !== null && size(sites(x)) === 2)) {
+  if (x.asked(92, state.former !== null && size(sites(x)) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/lease.mu:65:71', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/lease.mu:76:71', 0))
   }
 }
 
 /** spec/ticket/lease.mu */
 function sendHeartbeat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(88, timesLeaseFromHeartbeat(x))) {
-    state.takers = x.wrote(89, keepPairs(state.takers, (n, last2) => last2 === state.round))
+  if (x.asked(93, timesLeaseFromHeartbeat(x))) {
+    state.takers = x.wrote(94, keepPairs(state.takers, (n, last2) => last2 === state.round))
     state.round = x.wrote(
-      90,
-      mod(int(state.round + 1, 'spec/ticket/lease.mu:71:17'), config.rounds, 'spec/ticket/lease.mu:71:16'),
+      95,
+      mod(int(state.round + 1, 'spec/ticket/lease.mu:82:17'), config.rounds, 'spec/ticket/lease.mu:82:16'),
     )
     x.arm(
       pendingLease,
       delay(
-        int(config.expire - div(int(2 * config.expire, '197:52'), config.drift, '197:52'), '197:36'),
-        'spec/ticket/lease.mu:72:7',
+        int(config.expire - div(int(2 * config.expire, '206:52'), config.drift, '206:52'), '206:36'),
+        'spec/ticket/lease.mu:83:7',
       ),
     )
   }
+  settleHold(x)
   beginRequest(x, 'OfHeartbeat')
   sendRequest(x, 'OfHeartbeat', others(x))
+  // only a majority can renew the lease
+  if (!x.asked(96, isHeld(x) && state.granted && x.left('spec/ticket/lease.mu:88:35', expires) > 0)) return
+  x.arm(expires, delay(x.left('spec/ticket/lease.mu:89:21', pendingLease), 'spec/ticket/lease.mu:89:5'))
+  state.stepped = x.wrote(97, false)
+  useLease(x)
 }
 
 /**
@@ -2086,8 +2357,8 @@ function sendHeartbeat(x: TicketWork): void {
  */
 function noteSuccessor(x: TicketWork, peer: NodeId): void {
   const { state } = x
-  state.deserters = x.wrote(91, union(state.deserters, setOf<NodeId>([peer])))
-  if (x.asked(92, isMajority(x, state.deserters))) {
+  state.deserters = x.wrote(98, union(state.deserters, setOf<NodeId>([peer])))
+  if (x.asked(99, isMajority(x, state.deserters))) {
     endLease(x)
   }
 }
@@ -2098,7 +2369,7 @@ function noteSuccessor(x: TicketWork, peer: NodeId): void {
  */
 function markComplete(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(93, discountsBlankMembers(x))
+  state.complete = x.wrote(100, discountsBlankMembers(x))
   x.cancel(restartWait)
 }
 
@@ -2108,34 +2379,62 @@ function markComplete(x: TicketWork): void {
  */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(
-    expires,
-    delay(
-      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:156:55', pendingLease) : config.expire,
-      'spec/ticket/lease.mu:156:5',
-    ),
-  )
-  x.cancel(pendingLease)
-  state.confirmed = x.wrote(94, true)
-  state.deserters = x.wrote(95, emptySet<NodeId>())
-  state.stepped = x.wrote(96, false)
-  state.promisedFor = x.wrote(97, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:161:20'))
+  if (x.asked(101, guardsUpdates(x))) {
+    x.arm(
+      pendingLease,
+      delay(
+        int(config.expire - div(int(2 * config.expire, '206:52'), config.drift, '206:52'), '206:36'),
+        'spec/ticket/lease.mu:176:7',
+      ),
+    )
+  } else {
+    x.arm(
+      expires,
+      delay(
+        timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:178:57', pendingLease) : config.expire,
+        'spec/ticket/lease.mu:178:7',
+      ),
+    )
+    x.cancel(pendingLease)
+  }
+  state.confirmed = x.wrote(102, true)
+  state.deserters = x.wrote(103, emptySet<NodeId>())
+  state.stepped = x.wrote(104, false)
+  state.coveredExcess = x.wrote(105, int(stopTime(x) - config.acquireAfter, 'spec/ticket/lease.mu:184:22'))
+  state.promisedFor = x.wrote(106, int(config.expire + stopTime(x), 'spec/ticket/lease.mu:185:20'))
   recordLeaseVersion(x)
-  if (x.asked(98, state.forced && state.granted)) {
+  if (x.asked(107, state.forced && state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.forced = x.wrote(99, false)
+  state.forced = x.wrote(108, false)
   markComplete(x)
   x.arm(renew, config.renewalFreq)
   beginRequest(x, 'OfUpdate')
   sendRequest(x, 'OfUpdate', others(x))
-  x.cancel(inherited)
-  if (x.asked(100, !state.willing)) {
-    state.releasing = x.wrote(101, true)
+  giveConsent(x)
+  if (x.asked(109, !guardsUpdates(x))) {
+    useLease(x)
   }
-  if (x.asked(102, state.revoking || state.leaving || state.releasing)) {
+}
+
+/** spec/ticket/lease.mu */
+function extendLease(x: TicketWork): void {
+  x.arm(expires, delay(x.left('spec/ticket/lease.mu:198:21', pendingLease), 'spec/ticket/lease.mu:198:5'))
+  x.cancel(pendingLease)
+  useLease(x)
+}
+
+/** Passes a renewed lease on to the cluster. (spec/ticket/lease.mu) */
+function useLease(x: TicketWork): void {
+  const { state } = x
+  x.cancel(inherited)
+  state.keepsGrant = x.wrote(110, false)
+  if (x.asked(111, !state.willing)) {
+    state.releasing = x.wrote(112, true)
+  }
+  if (x.asked(113, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(103, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(114, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
@@ -2144,33 +2443,38 @@ function confirm(x: TicketWork): void {
 
 /** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu) */
 function commitTicket(x: TicketWork): void {
-  const { state } = x
+  const { config, state } = x
   // another site may own the ticket, or may still be stopping
-  if (!x.asked(104, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(115, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // the ticket is being handed over
-  if (!x.asked(105, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(116, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
   // the lease may be over
   if (!x.asked(
-    106,
-    !state.stepped && (!timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:185:60', expires) > 0),
+    117,
+    !state.stepped && (!timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:222:60', expires) > 0),
   )) return
-  if (x.asked(107, !state.granted)) {
+  // the promises do not cover the stop yet
+  if (!x.asked(
+    118,
+    state.granted || stopTime(x) <= int(config.acquireAfter + state.coveredExcess, 'spec/ticket/lease.mu:223:35'),
+  )) return
+  if (x.asked(119, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.unanswered = x.wrote(108, emptySet<NodeId>())
+  state.unanswered = x.wrote(120, emptySet<NodeId>())
   writeGrant(x, true)
 }
 
 /** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu) */
 function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): void {
   const { config, state } = x
-  if (x.asked(109, promiseCoversStop(x))) {
-    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:224:20')
-    const coversEarlier = x.left('spec/ticket/lease.mu:225:27', expires) <= length &&
+  if (x.asked(121, promiseCoversStop(x))) {
+    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:263:20')
+    const coversEarlier = x.left('spec/ticket/lease.mu:264:27', expires) <= length &&
       !has(state.armed, hold) &&
       !isBlank(x)
-    if (x.asked(110, length > state.promisedFor || coversEarlier)) {
-      state.promisedFor = x.wrote(111, length)
+    if (x.asked(122, length > state.promisedFor || coversEarlier)) {
+      state.promisedFor = x.wrote(123, length)
     }
   }
   follow(x, owner, theirs, lease, owner)
@@ -2182,22 +2486,23 @@ function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): v
  * (spec/ticket/lease.mu)
  */
 function recallPromise(x: TicketWork): void {
-  const { config } = x
-  if (!x.asked(112, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
+  const { config, state } = x
+  if (!x.asked(124, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
   const owner = promisee(x)
   if (owner !== null) {
-    if (!x.asked(113, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
-    if (!x.asked(114, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
+    if (!x.asked(125, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
+    if (!x.asked(126, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
     const owned = termOwnedSinceStart(x, owner)
     if (owned !== null) {
-      if (!x.asked(115, !isOver(x, owned))) return // the owner's lease may be an earlier one
+      if (!x.asked(127, !isOver(x, owned))) return // the owner's lease may be an earlier one
+      if (!x.asked(128, state.held !== null || isSteady(x, owner))) return // the owner may rely on a hold
       promise(
         x,
         owner,
         owned,
         Math.max(
           leaseOf(x, owner, config.expire),
-          int(x.left('spec/ticket/lease.mu:249:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:249:62'),
+          int(x.left('spec/ticket/lease.mu:291:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:291:62'),
         ),
       )
       markComplete(x)
@@ -2208,7 +2513,12 @@ function recallPromise(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(116, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(129, !has(state.armed, hold))) return // resources may still be active here
+  if (x.asked(130, !same(state.storedPromise, longPromise(x)))) {
+    state.storedPromise = x.wrote(131, null)
+  }
+  // the successor of a floating member would not know of the promise
+  if (!x.asked(132, same(state.storedPromise, longPromise(x)))) return
   x.send(
     Ack$({
       kind: 'Ack',
@@ -2218,29 +2528,141 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
       round: number2,
       blank: isBlank(x),
       offer: state.offer,
+      holds: state.held !== null,
     }),
     peer,
   )
 }
 
+/**
+ * A site without active resources needs no promise yet, because its next grant waits for one.
+ * (spec/ticket/stop-time.mu)
+ */
+function giveConsent(x: TicketWork): void {
+  const { state } = x
+  if (!x.asked(133, state.requested !== null)) return // no change waits
+  const it = state.requested
+  if (it !== null) {
+    // another site could take over too early
+    if (!x.asked(134, !state.active || state.phase === 'Leader' && isCovered(x))) return
+    state.allowed = x.wrote(135, joined(state.allowed, it))
+    state.requested = x.wrote(136, null)
+    x.cancel(consent)
+    x.emit(ConsentAnswered$({ kind: 'ConsentAnswered', need: it.need, isGiven: true }))
+  } else {}
+}
+
+/**
+ * The new round keeps acknowledgements of an earlier need from counting for this one.
+ * (spec/ticket/stop-time.mu)
+ */
+function announceNeed(x: TicketWork, before2: StopNeed): void {
+  const { config, state } = x
+  if (!x.asked(137, promiseCoversStop(x))) return // the wire has no place for it
+  state.holding = x.wrote(138, need(x).holds)
+  if (x.asked(139, has(state.armed, hold) && need(x).time > before2.time)) {
+    x.arm(
+      hold,
+      delay(
+        int(
+          int(x.left('spec/ticket/stop-time.mu:89:20', hold) + need(x).time, 'spec/ticket/stop-time.mu:89:20') -
+            before2.time,
+          'spec/ticket/stop-time.mu:89:20',
+        ),
+        'spec/ticket/stop-time.mu:89:7',
+      ),
+    )
+  }
+  if (x.asked(140, state.phase === 'Leader' && !same(need(x), before2))) {
+    state.coveredExcess = x.wrote(
+      141,
+      Math.min(state.coveredExcess, int(stopTime(x) - config.acquireAfter, 'spec/ticket/stop-time.mu:92:43')),
+    )
+    sendHeartbeat(x)
+  }
+  if (x.asked(142, state.electorate !== null)) {
+    reportLease(x)
+  }
+}
+
+/**
+ * Called before each heartbeat. Only a confirmed owner may move to a later term without an election.
+ * (spec/ticket/hold.mu)
+ */
+function settleHold(x: TicketWork): void {
+  const { state } = x
+  if (x.asked(143, state.asksForHold && !need(x).holds && state.confirmed)) {
+    skipTo(x, int(state.term + 1, 'spec/ticket/hold.mu:30:14'))
+    state.lastOwned = x.wrote(144, state.term)
+    state.asksForHold = x.wrote(145, false)
+    state.holders = x.wrote(146, emptySet<NodeId>())
+  }
+  if (x.asked(147, promiseCoversStop(x) && need(x).holds)) {
+    state.asksForHold = x.wrote(148, true)
+  }
+}
+
+/** spec/ticket/hold.mu */
+function noteHold(x: TicketWork, owner: NodeId, theirs: number, wanted: boolean | null): void {
+  const { state } = x
+  if (x.asked(149, wanted === true && promiseCoversStop(x))) {
+    state.held = x.wrote(150, Hold$({ site: owner, term: theirs }))
+  } else if (x.asked(151, wanted === false)) {
+    endHoldBefore(x, theirs)
+  }
+}
+
+/** spec/ticket/hold.mu */
+function noteHolder(x: TicketWork, peer: NodeId): void {
+  const { state } = x
+  state.holders = x.wrote(152, union(state.holders, setOf<NodeId>([peer])))
+  giveConsent(x)
+}
+
+/** The ordinary promise then runs out. (spec/ticket/hold.mu) */
+function endHoldBefore(x: TicketWork, later: number): void {
+  const { state } = x
+  const it = state.held
+  matched: {
+    if (it !== null) {
+      if (x.asked(153, it.term < later)) {
+        state.held = x.wrote(154, null)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+}
+
+/** The sender learns of a later term from the rejection of its next request for votes. (spec/ticket/hold.mu) */
+function answerSiteOff(x: TicketWork, theirs: number, peer: NodeId): void {
+  const { state } = x
+  endHoldBefore(x, int(theirs + 1, 'spec/ticket/hold.mu:79:19'))
+  if (x.asked(155, state.held === null)) {
+    x.send(Forwarded$({ kind: 'Forwarded', command: 'ToEndHold', progress: 'Completed' }), peer)
+  }
+}
+
 /** Sets the owner, and ends any election, request, lease and release in progress. */
 function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(117, owner)
-  state.votedFor = x.wrote(118, null)
-  state.asked = x.wrote(119, null)
-  state.acked = x.wrote(120, emptySet<NodeId>())
-  state.blanks = x.wrote(121, emptySet<NodeId>())
-  state.forced = x.wrote(122, false)
-  state.vacant = x.wrote(123, false)
-  state.retry = x.wrote(124, 0)
-  state.releasing = x.wrote(125, false)
-  state.consulting = x.wrote(126, false)
-  state.grantWaits = x.wrote(127, false)
-  state.former = x.wrote(128, null)
-  state.deferred = x.wrote(129, 0)
-  state.released = x.wrote(130, null)
-  state.pledged = x.wrote(131, 0)
+  state.leader = x.wrote(156, owner)
+  state.votedFor = x.wrote(157, null)
+  state.asked = x.wrote(158, null)
+  state.acked = x.wrote(159, emptySet<NodeId>())
+  state.blanks = x.wrote(160, emptySet<NodeId>())
+  state.forced = x.wrote(161, false)
+  state.vacant = x.wrote(162, false)
+  state.retry = x.wrote(163, 0)
+  state.releasing = x.wrote(164, false)
+  state.consulting = x.wrote(165, false)
+  state.grantWaits = x.wrote(166, false)
+  state.former = x.wrote(167, null)
+  state.deferred = x.wrote(168, 0)
+  state.released = x.wrote(169, null)
+  state.pledged = x.wrote(170, 0)
   x.cancel(announce)
   x.cancel(abstain)
   x.cancel(expires)
@@ -2259,19 +2681,20 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(132, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
+  if (!x.asked(171, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
   // the other sites go first
-  if (!x.asked(133, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  state.grantWaits = x.wrote(134, (state.grantWaits || why === 'Admin') && !mayStand(x, why))
-  if (x.asked(135, !mayStand(x, why))) {
-    if (x.asked(136, why === 'Admin')) {
+  if (!x.asked(172, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  const waits = !mayStand(x, why) || !isMeasured(x) && !state.revoking
+  state.grantWaits = x.wrote(173, (state.grantWaits || why === 'Admin') && waits)
+  if (x.asked(174, waits)) {
+    if (x.asked(175, why === 'Admin' && isMeasured(x))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
     x.arm(retryTimeout, config.timeout)
-  } else if (x.asked(137, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
-    if (!x.asked(138, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(139, why)
-    state.consulting = x.wrote(140, true)
+  } else if (x.asked(176, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
+    if (!x.asked(177, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(178, why)
+    state.consulting = x.wrote(179, true)
     x.emit(CheckEligibility$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
@@ -2284,23 +2707,23 @@ function elect(x: TicketWork, why: Reason): void {
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(141, false)
-  if (x.asked(142, state.committed >= state.term)) {
-    state.term = x.wrote(143, int(state.term + 1, 'spec/ticket/election.mu:60:36'))
+  state.consulting = x.wrote(180, false)
+  if (x.asked(181, state.committed >= state.term)) {
+    state.term = x.wrote(182, int(state.term + 1, 'spec/ticket/election.mu:61:36'))
   }
   state.term = x.wrote(
-    144,
+    183,
     Math.max(
       state.term,
-      int(state.spent + 1, 'spec/ticket/election.mu:61:23'),
-      int(state.lastOwned + 1, 'spec/ticket/election.mu:61:38'),
+      int(state.spent + 1, 'spec/ticket/election.mu:62:23'),
+      int(state.lastOwned + 1, 'spec/ticket/election.mu:62:38'),
     ),
   )
-  x.become(145, 'Candidate')
-  state.leader = x.wrote(146, null)
-  state.votedFor = x.wrote(147, self)
-  state.votes = x.wrote(148, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(149, why)
+  x.become(184, 'Candidate')
+  state.leader = x.wrote(185, null)
+  state.votedFor = x.wrote(186, self)
+  state.votes = x.wrote(187, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(188, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -2321,9 +2744,9 @@ function campaign(x: TicketWork, why: Reason): void {
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(150, Math.max(state.term, theirs))
-  if (x.asked(151, skipsContestedTerms(x))) {
-    state.committed = x.wrote(152, state.term)
+  state.term = x.wrote(189, Math.max(state.term, theirs))
+  if (x.asked(190, skipsContestedTerms(x))) {
+    state.committed = x.wrote(191, state.term)
   }
 }
 
@@ -2336,7 +2759,7 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: knownTerm(x),
-      validFor: x.left('spec/ticket/election.mu:110:77', expires),
+      validFor: x.left('spec/ticket/election.mu:111:77', expires),
     }),
     peer,
   )
@@ -2345,8 +2768,8 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
 /** spec/ticket/election.mu */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(153, state.term)
-  state.spentOn = x.wrote(154, choice)
+  state.spent = x.wrote(192, state.term)
+  state.spentOn = x.wrote(193, choice)
 }
 
 /**
@@ -2356,16 +2779,16 @@ function recordVote(x: TicketWork, choice: NodeId): void {
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, state } = x
   const newer = theirs > state.term
-  if (x.asked(155, newer)) {
-    state.term = x.wrote(156, theirs)
-    state.votedFor = x.wrote(157, null)
+  if (x.asked(194, newer)) {
+    state.term = x.wrote(195, theirs)
+    state.votedFor = x.wrote(196, null)
   }
-  state.votedFor = x.wrote(158, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(159, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(197, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(198, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
     recordVote(x, peer)
   }
-  if (x.asked(160, !has(state.armed, expires))) {
-    state.leader = x.wrote(161, null)
+  if (x.asked(199, !has(state.armed, expires))) {
+    state.leader = x.wrote(200, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2381,11 +2804,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // this member has no election of its own to postpone
-  if (!x.asked(162, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(163, !has(state.armed, expires))) return // the owner is reacquiring the ticket
-  x.become(164, 'Follower')
+  if (!x.asked(201, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(202, !has(state.armed, expires))) return // the owner is reacquiring the ticket
+  x.become(203, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(165, isSite(x))) {
+  if (x.asked(204, isSite(x))) {
     x.arm(retryTimeout, config.timeout)
   }
 }
@@ -2394,40 +2817,40 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:241:17', commit)
+  const waits = x.left('spec/ticket/election.mu:245:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(166, votesOncePerTerm(x))) {
+  if (x.asked(205, votesOncePerTerm(x))) {
     recordVote(x, self)
   }
-  x.become(167, 'Leader')
+  x.become(206, 'Leader')
   resetForOwner(x, self)
-  state.forced = x.wrote(168, vouched)
-  state.revoked = x.wrote(169, false)
-  state.committed = x.wrote(170, state.term)
-  state.lastOwned = x.wrote(171, state.term)
-  if (x.asked(172, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:251:19'))
+  state.forced = x.wrote(207, vouched)
+  state.revoked = x.wrote(208, false)
+  state.committed = x.wrote(209, state.term)
+  state.lastOwned = x.wrote(210, state.term)
+  if (x.asked(211, !safe)) {
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:255:19'))
   }
   x.arm(
     expires,
     delay(
-      timesLeaseFromHeartbeat(x)
+      timesLeaseFromHeartbeat(x) || guardsUpdates(x)
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:252:71'),
+                int(2 * config.expire, 'spec/ticket/election.mu:257:28'),
                 config.drift,
-                'spec/ticket/election.mu:252:71',
+                'spec/ticket/election.mu:257:28',
               ),
-            'spec/ticket/election.mu:252:55',
+            'spec/ticket/election.mu:257:12',
           )
         : config.expire,
-      'spec/ticket/election.mu:252:5',
+      'spec/ticket/election.mu:256:5',
     ),
   )
   sendHeartbeat(x)
@@ -2436,7 +2859,7 @@ function win(x: TicketWork): void {
 /** An operator asserts that no other site owns the ticket. (spec/ticket/election.mu) */
 function endWaits(x: TicketWork): void {
   const { state } = x
-  state.forced = x.wrote(173, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
+  state.forced = x.wrote(212, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
   x.cancel(commit)
   x.cancel(stopping)
 }
@@ -2444,17 +2867,19 @@ function endWaits(x: TicketWork): void {
 /** Begins to collect acknowledgements for a request. */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(174, request)
-  state.acked = x.wrote(175, setOf<NodeId>([self]))
-  state.blanks = x.wrote(176, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(177, 0)
+  state.asked = x.wrote(213, request)
+  state.acked = x.wrote(214, setOf<NodeId>([self]))
+  state.blanks = x.wrote(215, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(216, 0)
   x.arm(retryTimeout, config.timeout)
 }
 
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
-    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:343:68', expires)
+    const valid: number = promisesFullLease(x)
+      ? int(config.expire + stopTime(x), '362:49')
+      : x.left('spec/ticket/ticket.mu:362:81', expires)
     x.send(
       Heartbeat$({
         kind: 'Heartbeat',
@@ -2462,12 +2887,17 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
         validFor: valid,
         round: state.round,
         incarnation: ownIncarnation(x),
+        holds: wantedHold(x),
       }),
       recipients,
     )
   } else if (request === 'OfUpdate') {
     x.send(
-      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:346:47', expires) }),
+      Update$({
+        kind: 'Update',
+        term: state.term,
+        validFor: guardsUpdates(x) ? config.expire : x.left('spec/ticket/ticket.mu:371:90', expires),
+      }),
       recipients,
     )
   } else {
@@ -2485,18 +2915,21 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
 
 function retransmit(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(178, state.asked !== null)) return // no request is outstanding
+  if (!x.asked(217, state.asked !== null)) return // no request is outstanding
   const request = state.asked
   if (request !== null) {
-    if (x.asked(179, state.retry < config.retries)) {
-      state.retry = x.wrote(180, int(state.retry + 1, '374:16'))
+    if (x.asked(218, state.retry < config.retries)) {
+      state.retry = x.wrote(219, int(state.retry + 1, '399:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(retryTimeout, config.timeout)
     } else {
-      state.asked = x.wrote(181, null)
-      if (x.asked(182, request === 'OfHeartbeat')) {
+      state.asked = x.wrote(220, null)
+      if (x.asked(
+        221,
+        request === 'OfHeartbeat' || guardsUpdates(x) && has(state.armed, pendingLease) && state.phase === 'Leader',
+      )) {
         sendHeartbeat(x)
-      } else if (x.asked(183, request === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(222, request === 'OfRevoke' && state.revoking)) {
         x.arm(retryTimeout, config.timeout)
       }
     }
@@ -2506,6 +2939,16 @@ function retransmit(x: TicketWork): void {
 /** Whether this member runs the registry's protocol. (spec/ticket/registry-rules.mu) */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
+}
+
+/**
+ * What booth's wire allows against a lost update. The owner extends its lease only when a majority has acknowledged the update, a
+ * follower never shortens a lease, and it waits for a further `renewalFreq`, by which the lease of a boothd may be longer.
+ * (spec/ticket/registry-rules.mu)
+ */
+function guardsUpdates(x: TicketGiven): boolean {
+  const { config } = x
+  return !strict(x) && !config.likeBoothd
 }
 
 /**
@@ -2526,7 +2969,7 @@ function timesLeaseFromHeartbeat(x: TicketGiven): boolean {
 }
 
 /**
- * A follower's lease includes `acquireAfter`, and no later message shortens it. boothd takes the latest reported lease, and waits
+ * A follower's lease includes the owner's time to stop, and no later message shortens it. boothd takes the latest reported lease, and waits
  * for `acquireAfter` when that has expired. (spec/ticket/registry-rules.mu)
  */
 function promiseCoversStop(x: TicketGiven): boolean {
@@ -2651,8 +3094,9 @@ function pollsOffers(x: TicketGiven): boolean {
  * A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
  * the ticket. (spec/ticket/registry-rules.mu)
  */
-function revokesOldGrant(x: TicketGiven): boolean {
-  return strict(x)
+function revokesOldGrant(x: TicketReading): boolean {
+  const { state } = x
+  return strict(x) && !state.keepsGrant
 }
 
 /**
@@ -2772,7 +3216,7 @@ function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
 }
 
 /**
- * Whether this site has no state, and has not heard from a member that may know of an owner. Time does not end that.
+ * Whether this member has no state, and has not heard from a member that may know of an owner. Time does not end that.
  * (spec/ticket/electorate.mu)
  */
 function lacksAnswers(x: TicketReading): boolean {
@@ -2861,30 +3305,37 @@ function stopTimeOf(x: TicketReading, owner: NodeId): number {
   return config.acquireAfter
 }
 
-/** spec/ticket/electorate.mu */
+/** The lease that a heartbeat asks for, without that time. (spec/ticket/electorate.mu) */
 function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
-  const it = known(x, owner)
-  if (it !== null) return Math.max(it.expire, plausible(x, validFor, owner))
-  return validFor
+  const { config } = x
+  return !promiseCoversStop(x)
+    ? validFor
+    : Math.max(
+        given(known(x, owner), it => it !== null ? it.expire : config.expire),
+        int(inOwnUnit(x, validFor, owner) - stopTimeOf(x, owner), 'spec/ticket/electorate.mu:63:7'),
+      )
 }
 
-/**
- * booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
- * thousand leases. (spec/ticket/electorate.mu)
- */
-function plausible(x: TicketReading, validFor: number, source: NodeId): number {
+/** booth's wire has seconds or milliseconds, depending on the file. (spec/ticket/electorate.mu) */
+function inOwnUnit(x: TicketReading, validFor: number, source: NodeId): number {
   const it = known(x, source)
   if (it !== null) {
     if (it.hasOtherUnit) {
-      return Math.min(
-        validFor,
-        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:63:85'), 'spec/ticket/electorate.mu:63:73'),
-      )
+      return it.hasFractions
+        ? div(validFor, 1000, 'spec/ticket/electorate.mu:67:63')
+        : int(validFor * 1000, 'spec/ticket/electorate.mu:67:87')
     }
   }
   {
     return validFor
   }
+}
+
+/** spec/ticket/electorate.mu */
+function isSteady(x: TicketReading, owner: NodeId): boolean {
+  const it = known(x, owner)
+  if (it !== null) return it.steady
+  return true
 }
 
 /**
@@ -2908,6 +3359,8 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
     version: state.phase === 'Leader' && state.confirmed || state.granted || has(state.armed, hold)
       ? state.leaseVersion
       : null,
+    stopTime: state.measured === null ? null : stopTime(x),
+    mayLinger: mayLinger(x),
   })
 }
 
@@ -2946,8 +3399,15 @@ function isSilent({ config, state }: TicketReading): boolean {
 /** Whether site `a` wins a tie against site `b`. */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '231:73') < valueAt(config.positions, b, '231:95')
+    ? valueAt(config.positions, a, '240:73') < valueAt(config.positions, b, '240:95')
     : a < b
+}
+
+/** spec/ticket/floating.mu */
+function longPromise({ config, state }: TicketReading): LongPromise | null {
+  return config.floating
+    ? beyond(int(config.expire + config.acquireAfter, 'spec/ticket/floating.mu:14:36'), state.promisedFor, state.held)
+    : null
 }
 
 /**
@@ -2995,6 +3455,73 @@ function wereBoundTogether(x: TicketReading): boolean {
     !discountsBlankMembers(x) ||
     size(members(x)) <= 3 ||
     isMajority(x, intersect(state.acked, state.ackedBefore))
+}
+
+/** spec/ticket/stop-time.mu */
+function isMeasured({ config, state }: TicketReading): boolean {
+  return !config.measures || state.measured !== null
+}
+
+/** spec/ticket/stop-time.mu */
+function need({ config, state }: TicketReading): StopNeed {
+  let all: StopNeed = greater(
+    StopNeed$({ time: config.acquireAfter, holds: false }),
+    state.measured ?? StopNeed$({ time: 0, holds: false }),
+  )
+  const it = state.requested
+  if (it !== null) {
+    all = greater(all, it.need)
+  } else {}
+  const it2 = state.allowed
+  if (it2 !== null) {
+    all = greater(all, it2.need)
+  } else {}
+  return all
+}
+
+/**
+ * What a promise adds to the lease. booth's protocol cannot ask for more than the file says.
+ * (spec/ticket/stop-time.mu)
+ */
+function stopTime(x: TicketReading): number {
+  const { config } = x
+  return promiseCoversStop(x) ? need(x).time : config.acquireAfter
+}
+
+/** spec/ticket/stop-time.mu */
+function isCovered(x: TicketReading): boolean {
+  const { config, state } = x
+  return covers(
+    StopNeed$({
+      time: int(config.acquireAfter + state.coveredExcess, 'spec/ticket/stop-time.mu:40:48'),
+      holds: isHeld(x),
+    }),
+    need(x),
+  )
+}
+
+/** spec/ticket/hold.mu */
+function isHeld(x: TicketReading): boolean {
+  const { self, state } = x
+  return state.phase === 'Leader' && need(x).holds && isMajority(x, union(state.holders, setOf<NodeId>([self])))
+}
+
+/**
+ * Whether the resources of this site may stay active for any time. A site that has not heard from its cluster has to assume that.
+ * (spec/ticket/hold.mu)
+ */
+function mayLinger(x: TicketReading): boolean {
+  const { state } = x
+  return withholdsVoteWhileActive(x) && state.active && (need(x).holds || !isMeasured(x))
+}
+
+/**
+ * What a heartbeat says about the hold. A site that does not know its need leaves the hold as it is.
+ * (spec/ticket/hold.mu)
+ */
+function wantedHold(x: TicketReading): boolean | null {
+  const { state } = x
+  return state.asksForHold ? true : promiseCoversStop(x) && state.measured !== null ? false : null
 }
 
 /**
@@ -3052,10 +3579,12 @@ const settings: Settings<TicketConfig> = {
     { name: 'retries', shape: { kind: 'int' }, optional: true },
     { name: 'acquireAfter', shape: { kind: 'duration' }, optional: true },
     { name: 'keeps', source: 'protocol', shape: ProtocolShape, optional: true },
+    { name: 'likeBoothd', shape: { kind: 'bool' }, optional: true },
     { name: 'drift', shape: { kind: 'int' }, optional: true },
     { name: 'rounds', shape: { kind: 'int' }, optional: true },
     { name: 'recheck', shape: { kind: 'duration' }, optional: true },
     { name: 'reports', shape: { kind: 'bool' }, optional: true },
+    { name: 'measures', shape: { kind: 'bool' }, optional: true },
     { name: 'assisted', shape: { kind: 'bool' }, optional: true },
     { name: 'floating', shape: { kind: 'bool' }, optional: true },
     { name: 'inquires', shape: { kind: 'bool' }, optional: true, deployed: true },
@@ -3071,10 +3600,12 @@ const settings: Settings<TicketConfig> = {
     retries: () => 10,
     acquireAfter: () => 0,
     keeps: () => 'Booth',
-    drift: () => 100,
+    likeBoothd: () => false,
+    drift: () => 12,
     rounds: () => 1000000000,
     recheck: () => 1000,
     reports: () => false,
+    measures: () => false,
     assisted: () => false,
     floating: () => false,
     inquires: ({ config }) => config.keeps === 'Registry',
@@ -3087,15 +3618,19 @@ const settings: Settings<TicketConfig> = {
       holds: ({ config, self }) => has(union(config.sites, config.arbitrators), self),
       reason: 'this node is neither a site nor an arbitrator',
     },
-    { holds: ({ config }) => config.renewalFreq < config.expire, reason: 'renewal-freq must be less than expire' },
-    {
-      holds: ({ config }) => config.keeps === 'Booth' || config.acquireAfter > 0,
-      reason: '--registry needs acquire-after above 0',
-    },
-    { holds: ({ config }) => config.keeps === 'Registry' || !config.floating, reason: '--floating needs --registry' },
     {
       holds: ({ config }) => config.drift > 2 && config.rounds > 1,
       reason: 'drift must be above 2, and rounds above 1',
+    },
+    {
+      holds: ({ config }) =>
+        config.renewalFreq <
+          int(config.expire - div(int(2 * config.expire, '99:48'), Math.max(3, config.drift), '99:48'), '99:32'),
+      reason: 'renewal-freq must be less than five sixths of expire',
+    },
+    {
+      holds: ({ config }) => config.keeps === 'Registry' || !config.floating,
+      reason: '--floating does not work with --booth-protocol',
     },
     {
       holds: ({ config }) => subset(keysOf(config.addresses), union(config.sites, config.arbitrators)),
@@ -3105,399 +3640,466 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sitesOfTicket: readonly Site[] = [
-  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 93, column: 10, text: 'isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()', reason: 'the member still waits, or need not' },
-  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 95, column: 5, text: 'complete := true', field: 'complete' },
-  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 100, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
-  /* 3 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 102, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
-  /* 4 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 106, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 5 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 106, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 6 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 107, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
-  /* 7 */ { kind: 'assign', file, line: 260, column: 5, text: 'leader := None', field: 'leader' },
-  /* 8 */ { kind: 'assign', file, line: 261, column: 5, text: 'term := 0', field: 'term' },
-  /* 9 */ { kind: 'assign', file, line: 262, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 10 */ { kind: 'assign', file, line: 263, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 11 */ { kind: 'assign', file, line: 264, column: 5, text: 'granted := false', field: 'granted' },
-  /* 12 */ { kind: 'assign', file, line: 265, column: 5, text: 'active := false', field: 'active' },
-  /* 13 */ { kind: 'assign', file, line: 266, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 14 */ { kind: 'assign', file, line: 267, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 15 */ { kind: 'assign', file, line: 268, column: 5, text: 'complete := false', field: 'complete' },
-  /* 16 */ { kind: 'assign', file, line: 269, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
-  /* 17 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'become Init', field: 'phase' },
-  /* 18 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 38, column: 5, text: 'complete := false', field: 'complete' },
-  /* 19 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'not revoked' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 39, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 21 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 41, column: 8, text: 'active' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 49, column: 5, text: 'become Init', field: 'phase' },
-  /* 23 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in sites() and mayOwn(peer)', reason: 'bids are off, or the peer is not a site' },
-  /* 24 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 26 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
-  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 29 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
-  /* 30 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'committed := last', field: 'committed' },
-  /* 32 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 33 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 60, column: 5, text: 'become Init', field: 'phase' },
-  /* 34 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 62, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 35 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 84, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 36 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 85, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 102, column: 8, text: 'config.assisted' },
-  /* 38 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 135, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 39 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 136, column: 8, text: 'granted and config.reports' },
-  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 138, column: 15, text: 'granted' },
-  /* 41 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 146, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 42 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 149, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 43 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 151, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 44 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 154, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 45 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 156, column: 10, text: 'not leaving' },
-  /* 46 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 158, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 47 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 161, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 48 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 166, column: 8, text: 'revoked and not revokesByMajority()' },
-  /* 49 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 171, column: 8, text: 'revoking' },
-  /* 50 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 172, column: 8, text: 'revoking and result == Success' },
-  /* 51 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 173, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 52 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 179, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 53 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 180, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 54 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 181, column: 5, text: 'retired := true', field: 'retired' },
-  /* 55 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 56 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
-  /* 57 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
-  /* 58 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 14, column: 7, text: 'active := true', field: 'active' },
-  /* 59 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 15, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 60 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 18, column: 15, text: 'not config.reports' },
-  /* 61 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 8, text: 'not waitsForStop()' },
-  /* 62 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 25, column: 29, text: 'active := false', field: 'active' },
-  /* 63 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 55, text: 'active and not armed(grace)' },
-  /* 64 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 62, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
-  /* 65 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 74, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 66 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 75, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 67 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 76, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 68 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 77, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 69 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 77, column: 34, text: 'asked := None', field: 'asked' },
-  /* 70 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 20, column: 5, text: 'become Follower', field: 'phase' },
-  /* 71 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 22, column: 8, text: 'guardsPromisedTerm()' },
-  /* 72 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 22, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
-  /* 73 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 23, column: 8, text: 'source == owner' },
-  /* 74 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 24, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 75 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 25, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 76 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 26, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
-  /* 77 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 28, column: 8, text: 'granted' },
-  /* 78 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 29, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 79 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 43, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 80 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 56, column: 5, text: 'committed := term', field: 'committed' },
-  /* 81 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 57, column: 5, text: 'become Follower', field: 'phase' },
-  /* 82 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 59, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
-  /* 83 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 60, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 84 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 62, column: 5, text: 'reason := why', field: 'reason' },
-  /* 85 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 63, column: 8, text: 'electsEarly() and last != Some(self)' },
-  /* 86 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 63, column: 47, text: 'former := last', field: 'former' },
-  /* 87 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 65, column: 8, text: 'former is Some(_) and size(sites()) == 2' },
-  /* 88 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 69, column: 8, text: 'timesLeaseFromHeartbeat()' },
-  /* 89 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 70, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 90 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 71, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 91 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 94, column: 5, text: 'deserters := deserters + { peer }', field: 'deserters' },
-  /* 92 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 8, text: 'isMajority(deserters)' },
-  /* 93 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
-  /* 94 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 158, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 95 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 159, column: 5, text: 'deserters := {}', field: 'deserters' },
-  /* 96 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 160, column: 5, text: 'stepped := false', field: 'stepped' },
-  /* 97 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 161, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
-  /* 98 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 163, column: 8, text: 'forced and granted' },
-  /* 99 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 164, column: 5, text: 'forced := false', field: 'forced' },
-  /* 100 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 170, column: 8, text: 'not willing' },
-  /* 101 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 170, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 102 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 171, column: 8, text: 'revoking or leaving or releasing' },
-  /* 103 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 173, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 104 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 182, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
-  /* 105 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 184, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
-  /* 106 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 185, column: 10, text: 'not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s)', reason: 'the lease may be over' },
-  /* 107 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 186, column: 8, text: 'not granted' },
-  /* 108 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 187, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 109 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 223, column: 8, text: 'promiseCoversStop()' },
-  /* 110 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 226, column: 10, text: 'length > promisedFor or coversEarlier' },
-  /* 111 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 226, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
-  /* 112 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
-  /* 113 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
-  /* 114 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 248, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
-  /* 115 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 248, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
-  /* 116 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 254, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 117 */ { kind: 'assign', file, line: 288, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 118 */ { kind: 'assign', file, line: 289, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 119 */ { kind: 'assign', file, line: 290, column: 5, text: 'asked := None', field: 'asked' },
-  /* 120 */ { kind: 'assign', file, line: 291, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 121 */ { kind: 'assign', file, line: 292, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 122 */ { kind: 'assign', file, line: 293, column: 5, text: 'forced := false', field: 'forced' },
-  /* 123 */ { kind: 'assign', file, line: 294, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 124 */ { kind: 'assign', file, line: 295, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 125 */ { kind: 'assign', file, line: 296, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 126 */ { kind: 'assign', file, line: 297, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 127 */ { kind: 'assign', file, line: 298, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 128 */ { kind: 'assign', file, line: 299, column: 5, text: 'former := None', field: 'former' },
-  /* 129 */ { kind: 'assign', file, line: 300, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 130 */ { kind: 'assign', file, line: 301, column: 5, text: 'released := None', field: 'released' },
-  /* 131 */ { kind: 'assign', file, line: 302, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
-  /* 132 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
-  /* 133 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 134 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
-  /* 135 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 19, column: 8, text: 'not mayStand(why)' },
-  /* 136 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 10, text: 'why == Admin' },
-  /* 137 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
-  /* 138 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 23, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 139 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 24, column: 7, text: 'reason := why', field: 'reason' },
-  /* 140 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 142 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 60, column: 8, text: 'committed >= term' },
-  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
-  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 146 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'leader := None', field: 'leader' },
-  /* 147 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 148 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 149 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'reason := why', field: 'reason' },
-  /* 150 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 151 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 76, column: 8, text: 'skipsContestedTerms()' },
-  /* 152 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 32, text: 'committed := term', field: 'committed' },
-  /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 5, text: 'votedTerm := term', field: 'spent' },
-  /* 154 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
-  /* 155 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 121, column: 8, text: 'newer' },
-  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 122, column: 7, text: 'term := theirs', field: 'term' },
-  /* 157 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 158 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 125, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 159 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
-  /* 160 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
-  /* 161 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
-  /* 162 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 141, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
-  /* 163 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
-  /* 164 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'become Follower', field: 'phase' },
-  /* 165 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 145, column: 8, text: 'isSite()' },
-  /* 166 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 8, text: 'votesOncePerTerm()' },
-  /* 167 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'become Leader', field: 'phase' },
-  /* 168 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 247, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 169 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 248, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 170 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 249, column: 5, text: 'committed := term', field: 'committed' },
-  /* 171 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 250, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 172 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 251, column: 8, text: 'not safe' },
-  /* 173 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 289, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
-  /* 174 */ { kind: 'assign', file, line: 333, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 175 */ { kind: 'assign', file, line: 334, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 176 */ { kind: 'assign', file, line: 335, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 177 */ { kind: 'assign', file, line: 336, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 178 */ { kind: 'when', file, line: 372, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 179 */ { kind: 'if', file, line: 373, column: 8, text: 'retry < config.retries' },
-  /* 180 */ { kind: 'assign', file, line: 374, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 181 */ { kind: 'assign', file, line: 378, column: 7, text: 'asked := None', field: 'asked' },
-  /* 182 */ { kind: 'if', file, line: 380, column: 10, text: 'request == OfHeartbeat' },
-  /* 183 */ { kind: 'if', file, line: 382, column: 17, text: 'request == OfRevoke and revoking' },
-  /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 74, column: 8, text: 'electorate == None' },
-  /* 185 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 74, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
-  /* 186 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 75, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
-  /* 187 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 79, column: 8, text: 'not mayOwn(self)' },
-  /* 188 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 79, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 189 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 80, column: 8, text: 'grantWaits and mayStand(Admin)' },
-  /* 190 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 81, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
-  /* 191 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 82, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
-  /* 192 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 83, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
-  /* 193 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 85, column: 15, text: 'asked == Some(OfHeartbeat)' },
-  /* 194 */ { kind: 'if', file, line: 235, column: 8, text: 'config.volatile or config.floating' },
-  /* 195 */ { kind: 'when', file, line: 236, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 196 */ { kind: 'if', file, line: 237, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 197 */ { kind: 'assign', file, line: 237, column: 66, text: 'committed := term', field: 'committed' },
-  /* 198 */ { kind: 'if', file, line: 238, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 199 */ { kind: 'assign', file, line: 238, column: 51, text: 'vacant := true', field: 'vacant' },
-  /* 200 */ { kind: 'assign', file, line: 239, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
-  /* 201 */ { kind: 'if', file, line: 240, column: 8, text: 'isBlank()' },
-  /* 202 */ { kind: 'if', file, line: 241, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 203 */ { kind: 'assign', file, line: 241, column: 50, text: 'active := true', field: 'active' },
-  /* 204 */ { kind: 'assign', file, line: 242, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
-  /* 205 */ { kind: 'if', file, line: 243, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 206 */ { kind: 'if', file, line: 244, column: 8, text: 'granted and not revokesOldGrant()' },
-  /* 207 */ { kind: 'if', file, line: 244, column: 68, text: 'active' },
-  /* 208 */ { kind: 'if', file, line: 246, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 209 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 210 */ { kind: 'assign', file, line: 249, column: 7, text: 'become Follower', field: 'phase' },
-  /* 211 */ { kind: 'if', file, line: 250, column: 10, text: 'guardsPromisedTerm()' },
-  /* 212 */ { kind: 'assign', file, line: 250, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
-  /* 213 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
-  /* 214 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 215 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 216 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 217 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 218 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
-  /* 219 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 220 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
-  /* 221 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
-  /* 222 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
-  /* 223 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
-  /* 224 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
-  /* 225 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 226 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
-  /* 227 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 228 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
-  /* 229 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
-  /* 230 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
-  /* 231 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
-  /* 232 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 233 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 234 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 235 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
-  /* 236 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
-  /* 237 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 238 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
-  /* 239 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
-  /* 240 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
-  /* 241 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
-  /* 242 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 243 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
-  /* 244 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 245 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 246 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
-  /* 247 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
-  /* 248 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
-  /* 249 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
-  /* 250 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
-  /* 251 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
-  /* 252 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 253 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 70, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 254 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 15, text: 'isSilent()' },
-  /* 255 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 256 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not isSite()' },
-  /* 257 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 25, text: 'owner != self' },
-  /* 258 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 78, column: 12, text: 'revoking' },
-  /* 259 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 92, column: 25, text: 'owner != self' },
-  /* 260 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 93, column: 15, text: 'mayRelease()' },
-  /* 261 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 111, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
-  /* 262 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 8, text: 'ours and command == ToRevoke' },
-  /* 263 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 58, text: 'ours and mayRelease()' },
-  /* 264 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 125, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 265 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 126, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
-  /* 266 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 267 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
-  /* 268 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 269 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 270 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
-  /* 271 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
-  /* 272 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 273 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 274 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 275 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
-  /* 276 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 277 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
-  /* 278 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
-  /* 279 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 280 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
-  /* 281 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 70, column: 5, text: 'active := true', field: 'active' },
-  /* 282 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 71, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
-  /* 283 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 72, column: 7, text: 'granted := true', field: 'granted' },
-  /* 284 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 73, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 285 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 76, column: 10, text: 'phase == Init or phase == Follower' },
-  /* 286 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 287 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
-  /* 288 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 289 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 290 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 291 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 292 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
-  /* 293 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
-  /* 294 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
-  /* 295 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
-  /* 296 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
-  /* 297 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 35, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
-  /* 298 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 79, column: 8, text: 'config.assisted' },
-  /* 299 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 86, column: 5, text: 'stepped := true', field: 'stepped' },
-  /* 300 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 100, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 301 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 103, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
-  /* 302 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 106, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
-  /* 303 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 108, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
-  /* 304 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 109, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 305 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 111, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 306 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 112, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
-  /* 307 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 112, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 308 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 113, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 309 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 114, column: 8, text: 'sites() subset acked' },
-  /* 310 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 115, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 311 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 116, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
-  /* 312 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'not isSoleOwner()' },
-  /* 313 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 118, column: 12, text: 'armed(commit)' },
-  /* 314 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 119, column: 17, text: 'wereBoundTogether()' },
-  /* 315 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 122, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
-  /* 316 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 125, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 317 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 127, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 318 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 130, column: 8, text: 'members() subset acked' },
-  /* 319 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 131, column: 7, text: 'asked := None', field: 'asked' },
-  /* 320 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 202, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 321 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 203, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 205, column: 8, text: 'isOver(theirs)' },
-  /* 323 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 206, column: 10, text: 'catchesUpOnTerm()' },
-  /* 324 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 207, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
-  /* 325 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 210, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
-  /* 326 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 213, column: 15, text: 'other and theirs < term' },
-  /* 327 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 232, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 328 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 233, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
-  /* 329 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 234, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 330 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 39, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 331 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 40, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 332 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 43, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 333 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 45, column: 12, text: 'reason == Admin' },
-  /* 334 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 47, column: 11, text: 'forced := false', field: 'forced' },
-  /* 335 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 49, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 336 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 51, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
-  /* 337 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 51, column: 81, text: 'leader := None', field: 'leader' },
-  /* 338 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 339 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 80, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 340 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
-  /* 341 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 342 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 90, column: 8, text: 'revoked and outdated' },
-  /* 343 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
-  /* 344 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
-  /* 345 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
-  /* 346 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 149, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
-  /* 347 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
-  /* 348 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 151, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 349 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 155, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 352 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'committed := term', field: 'committed' },
-  /* 353 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'become Follower', field: 'phase' },
-  /* 354 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 160, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 355 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 171, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 356 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 357 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 184, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 358 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 187, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 359 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 190, column: 23, text: 'one == self' },
-  /* 360 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 191, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 361 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 362 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 363 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 202, column: 18, text: 'result == YouOutdated' },
-  /* 364 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 9, text: 'become Init', field: 'phase' },
-  /* 365 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 366 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 207, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 367 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 209, column: 12, text: 'granted' },
-  /* 368 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'become Follower', field: 'phase' },
-  /* 369 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 214, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 370 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 224, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
-  /* 371 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 225, column: 10, text: 'theirs > term' },
-  /* 372 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 228, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 373 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 230, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 374 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 232, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 375 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 258, column: 8, text: 'not isSite()' },
-  /* 376 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 260, column: 15, text: 'isSilent()' },
-  /* 377 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 262, column: 15, text: 'isContradicted() and not granted and leader ?? self == self' },
-  /* 378 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 264, column: 15, text: 'immediate and isGrantPending()' },
-  /* 379 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 267, column: 10, text: 'confirmed' },
-  /* 380 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 268, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 381 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 270, column: 15, text: 'not mayOwn(self)' },
-  /* 382 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 274, column: 10, text: 'immediate' },
-  /* 383 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 277, column: 9, text: 'forced := false', field: 'forced' },
-  /* 384 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 280, column: 10, text: 'phase != Candidate' },
-  /* 385 */ { kind: 'if', file, line: 318, column: 8, text: '2 * mine() > size(members())' },
-  /* 386 */ { kind: 'if', file, line: 322, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 387 */ { kind: 'assign', file, line: 323, column: 9, text: 'committed := term', field: 'committed' },
-  /* 388 */ { kind: 'assign', file, line: 325, column: 7, text: 'become Follower', field: 'phase' },
-  /* 389 */ { kind: 'assign', file, line: 326, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 390 */ { kind: 'if', file, line: 356, column: 8, text: 'leader == Some(self)' },
-  /* 391 */ { kind: 'if', file, line: 358, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 392 */ { kind: 'if', file, line: 361, column: 15, text: 'config.floating and committed < 0' },
+  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 100, column: 10, text: 'isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()', reason: 'the member still waits, or need not' },
+  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 102, column: 5, text: 'complete := true', field: 'complete' },
+  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 107, column: 10, text: 'isBlank() and longest > promisedFor', reason: 'the wait covers every lease' },
+  /* 3 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 109, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
+  /* 4 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 113, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 5 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 113, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 6 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 114, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
+  /* 7 */ { kind: 'assign', file, line: 272, column: 5, text: 'leader := None', field: 'leader' },
+  /* 8 */ { kind: 'assign', file, line: 273, column: 5, text: 'term := 0', field: 'term' },
+  /* 9 */ { kind: 'assign', file, line: 274, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 10 */ { kind: 'assign', file, line: 275, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 11 */ { kind: 'assign', file, line: 276, column: 5, text: 'granted := false', field: 'granted' },
+  /* 12 */ { kind: 'assign', file, line: 277, column: 5, text: 'active := false', field: 'active' },
+  /* 13 */ { kind: 'assign', file, line: 278, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 14 */ { kind: 'assign', file, line: 279, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 15 */ { kind: 'assign', file, line: 280, column: 5, text: 'complete := false', field: 'complete' },
+  /* 16 */ { kind: 'assign', file, line: 281, column: 5, text: 'held := None', field: 'held' },
+  /* 17 */ { kind: 'assign', file, line: 282, column: 5, text: 'holding := false', field: 'holding' },
+  /* 18 */ { kind: 'assign', file, line: 283, column: 5, text: 'spokeBooth := false', field: 'spokeBooth' },
+  /* 19 */ { kind: 'assign', file, line: 284, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 54, column: 5, text: 'become Init', field: 'phase' },
+  /* 21 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 55, column: 5, text: 'complete := false', field: 'complete' },
+  /* 22 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 56, column: 8, text: 'not revoked' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 56, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 24 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 58, column: 8, text: 'active' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 67, column: 5, text: 'become Init', field: 'phase' },
+  /* 26 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in sites() and mayOwn(peer)', reason: 'bids are off, or the peer is not a site' },
+  /* 27 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 29 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
+  /* 30 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 32 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
+  /* 33 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'committed := last', field: 'committed' },
+  /* 35 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 60, column: 5, text: 'become Init', field: 'phase' },
+  /* 37 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 62, column: 5, text: 'held := None', field: 'held' },
+  /* 38 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 63, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 39 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 85, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 40 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 86, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 41 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 103, column: 8, text: 'config.assisted' },
+  /* 42 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 140, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 43 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 141, column: 8, text: 'granted and config.reports' },
+  /* 44 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 143, column: 15, text: 'granted' },
+  /* 45 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 151, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 46 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 155, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 47 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 157, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 48 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 160, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 49 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 162, column: 10, text: 'not leaving' },
+  /* 50 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 164, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 51 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 167, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 52 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 172, column: 8, text: 'revoked and not revokesByMajority()' },
+  /* 53 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 177, column: 8, text: 'revoking' },
+  /* 54 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 178, column: 8, text: 'revoking and result == Success' },
+  /* 55 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 179, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 56 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 185, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 57 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 186, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 58 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 187, column: 5, text: 'retired := true', field: 'retired' },
+  /* 59 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 60 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
+  /* 61 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
+  /* 62 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 14, column: 7, text: 'active := true', field: 'active' },
+  /* 63 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 15, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 64 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 18, column: 15, text: 'not config.reports' },
+  /* 65 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 8, text: 'not waitsForStop()' },
+  /* 66 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 26, column: 7, text: 'active := false', field: 'active' },
+  /* 67 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 27, column: 15, text: 'active and not armed(grace)' },
+  /* 68 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 62, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
+  /* 69 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 74, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 70 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 75, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 71 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 76, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 72 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 77, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 73 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 77, column: 34, text: 'asked := None', field: 'asked' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 23, column: 5, text: 'become Follower', field: 'phase' },
+  /* 75 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 25, column: 8, text: 'guardsPromisedTerm()' },
+  /* 76 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 25, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
+  /* 77 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 26, column: 8, text: 'source == owner' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 27, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 79 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 28, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 80 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 29, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
+  /* 81 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 31, column: 8, text: 'granted' },
+  /* 82 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 32, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 83 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 53, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 84 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 66, column: 5, text: 'committed := term', field: 'committed' },
+  /* 85 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 67, column: 5, text: 'become Follower', field: 'phase' },
+  /* 86 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 69, column: 5, text: 'held := None', field: 'held' },
+  /* 87 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 70, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
+  /* 88 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 71, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 89 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 73, column: 5, text: 'reason := why', field: 'reason' },
+  /* 90 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 74, column: 8, text: 'electsEarly() and last != Some(self)' },
+  /* 91 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 74, column: 47, text: 'former := last', field: 'former' },
+  /* 92 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 76, column: 8, text: 'former is Some(_) and size(sites()) == 2' },
+  /* 93 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 80, column: 8, text: 'timesLeaseFromHeartbeat()' },
+  /* 94 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 81, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 95 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 82, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 96 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 88, column: 10, text: 'isHeld() and granted and left(expires) > 0s', reason: 'only a majority can renew the lease' },
+  /* 97 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 90, column: 5, text: 'stepped := false', field: 'stepped' },
+  /* 98 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 110, column: 5, text: 'deserters := deserters + { peer }', field: 'deserters' },
+  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 111, column: 8, text: 'isMajority(deserters)' },
+  /* 100 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 169, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
+  /* 101 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 175, column: 8, text: 'guardsUpdates()' },
+  /* 102 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 181, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 103 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 182, column: 5, text: 'deserters := {}', field: 'deserters' },
+  /* 104 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 183, column: 5, text: 'stepped := false', field: 'stepped' },
+  /* 105 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 184, column: 5, text: 'coveredExcess := stopTime() - config.acquireAfter', field: 'coveredExcess' },
+  /* 106 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 185, column: 5, text: 'promisedFor := config.expire + stopTime()', field: 'promisedFor' },
+  /* 107 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 187, column: 8, text: 'forced and granted' },
+  /* 108 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 188, column: 5, text: 'forced := false', field: 'forced' },
+  /* 109 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 194, column: 8, text: 'not guardsUpdates()' },
+  /* 110 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 206, column: 5, text: 'keepsGrant := false', field: 'keepsGrant' },
+  /* 111 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 207, column: 8, text: 'not willing' },
+  /* 112 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 207, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 113 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 208, column: 8, text: 'revoking or leaving or releasing' },
+  /* 114 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 210, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 115 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 219, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
+  /* 116 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 221, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
+  /* 117 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 222, column: 10, text: 'not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s)', reason: 'the lease may be over' },
+  /* 118 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 223, column: 10, text: 'granted or stopTime() <= config.acquireAfter + coveredExcess', reason: 'the promises do not cover the stop yet' },
+  /* 119 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 224, column: 8, text: 'not granted' },
+  /* 120 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 225, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 121 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 262, column: 8, text: 'promiseCoversStop()' },
+  /* 122 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 265, column: 10, text: 'length > promisedFor or coversEarlier' },
+  /* 123 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 265, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
+  /* 124 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 288, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 125 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 288, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 126 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 289, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 127 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 289, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 128 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 290, column: 10, text: 'held != None or isSteady(owner)', reason: 'the owner may rely on a hold' },
+  /* 129 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 296, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 130 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 297, column: 8, text: 'storedPromise != longPromise()' },
+  /* 131 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 297, column: 41, text: 'storedPromise := None', field: 'storedPromise' },
+  /* 132 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 298, column: 10, text: 'storedPromise == longPromise()', reason: 'the successor of a floating member would not know of the promise' },
+  /* 133 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 68, column: 10, text: 'requested is Some(it)', reason: 'no change waits' },
+  /* 134 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 69, column: 10, text: 'not active or phase == Leader and isCovered()', reason: 'another site could take over too early' },
+  /* 135 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 70, column: 5, text: 'allowed := Some(joined(allowed, it))', field: 'allowed' },
+  /* 136 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 71, column: 5, text: 'requested := None', field: 'requested' },
+  /* 137 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 86, column: 10, text: 'promiseCoversStop()', reason: 'the wire has no place for it' },
+  /* 138 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 87, column: 5, text: 'holding := need().holds', field: 'holding' },
+  /* 139 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 88, column: 8, text: 'armed(hold) and need().time > before.time' },
+  /* 140 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 91, column: 8, text: 'phase == Leader and need() != before' },
+  /* 141 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 92, column: 7, text: 'coveredExcess := min(coveredExcess, stopTime() - config.acquireAfter)', field: 'coveredExcess' },
+  /* 142 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 95, column: 8, text: 'electorate != None' },
+  /* 143 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 29, column: 8, text: 'asksForHold and not need().holds and confirmed' },
+  /* 144 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 31, column: 7, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 145 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 32, column: 7, text: 'asksForHold := false', field: 'asksForHold' },
+  /* 146 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 33, column: 7, text: 'holders := {}', field: 'holders' },
+  /* 147 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 35, column: 8, text: 'promiseCoversStop() and need().holds' },
+  /* 148 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 35, column: 47, text: 'asksForHold := true', field: 'asksForHold' },
+  /* 149 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 43, column: 8, text: 'wanted == Some(true) and promiseCoversStop()' },
+  /* 150 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 44, column: 7, text: 'held := Some(Hold(site: owner, term: theirs))', field: 'held' },
+  /* 151 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 45, column: 15, text: 'wanted == Some(false)' },
+  /* 152 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 51, column: 5, text: 'holders := holders + { peer }', field: 'holders' },
+  /* 153 */ { kind: 'where', file: 'spec/ticket/hold.mu', line: 57, column: 29, text: 'it.term < later' },
+  /* 154 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 57, column: 47, text: 'held := None', field: 'held' },
+  /* 155 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 80, column: 8, text: 'held == None' },
+  /* 156 */ { kind: 'assign', file, line: 307, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 157 */ { kind: 'assign', file, line: 308, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 158 */ { kind: 'assign', file, line: 309, column: 5, text: 'asked := None', field: 'asked' },
+  /* 159 */ { kind: 'assign', file, line: 310, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 160 */ { kind: 'assign', file, line: 311, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 161 */ { kind: 'assign', file, line: 312, column: 5, text: 'forced := false', field: 'forced' },
+  /* 162 */ { kind: 'assign', file, line: 313, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 163 */ { kind: 'assign', file, line: 314, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 164 */ { kind: 'assign', file, line: 315, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 165 */ { kind: 'assign', file, line: 316, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 166 */ { kind: 'assign', file, line: 317, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 167 */ { kind: 'assign', file, line: 318, column: 5, text: 'former := None', field: 'former' },
+  /* 168 */ { kind: 'assign', file, line: 319, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 169 */ { kind: 'assign', file, line: 320, column: 5, text: 'released := None', field: 'released' },
+  /* 170 */ { kind: 'assign', file, line: 321, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
+  /* 171 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
+  /* 172 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 173 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 19, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and waits', field: 'grantWaits' },
+  /* 174 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 8, text: 'waits' },
+  /* 175 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 21, column: 10, text: 'why == Admin and isMeasured()' },
+  /* 176 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 23, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
+  /* 177 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 24, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 178 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'reason := why', field: 'reason' },
+  /* 179 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 26, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 180 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 181 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 61, column: 8, text: 'committed >= term' },
+  /* 182 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 183 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
+  /* 184 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 185 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'leader := None', field: 'leader' },
+  /* 186 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 187 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 188 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 67, column: 5, text: 'reason := why', field: 'reason' },
+  /* 189 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 190 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 77, column: 8, text: 'skipsContestedTerms()' },
+  /* 191 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 77, column: 32, text: 'committed := term', field: 'committed' },
+  /* 192 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedTerm := term', field: 'spent' },
+  /* 193 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 116, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
+  /* 194 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 122, column: 8, text: 'newer' },
+  /* 195 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'term := theirs', field: 'term' },
+  /* 196 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 124, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 197 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 126, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 198 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
+  /* 199 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 128, column: 8, text: 'not armed(expires)' },
+  /* 200 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 129, column: 7, text: 'leader := None', field: 'leader' },
+  /* 201 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 202 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 143, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 203 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 144, column: 5, text: 'become Follower', field: 'phase' },
+  /* 204 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 146, column: 8, text: 'isSite()' },
+  /* 205 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 248, column: 8, text: 'votesOncePerTerm()' },
+  /* 206 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 249, column: 5, text: 'become Leader', field: 'phase' },
+  /* 207 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 251, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 208 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 252, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 209 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 253, column: 5, text: 'committed := term', field: 'committed' },
+  /* 210 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 254, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 211 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 255, column: 8, text: 'not safe' },
+  /* 212 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 294, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
+  /* 213 */ { kind: 'assign', file, line: 352, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 214 */ { kind: 'assign', file, line: 353, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 215 */ { kind: 'assign', file, line: 354, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 216 */ { kind: 'assign', file, line: 355, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 217 */ { kind: 'when', file, line: 397, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 218 */ { kind: 'if', file, line: 398, column: 8, text: 'retry < config.retries' },
+  /* 219 */ { kind: 'assign', file, line: 399, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 220 */ { kind: 'assign', file, line: 403, column: 7, text: 'asked := None', field: 'asked' },
+  /* 221 */ { kind: 'if', file, line: 405, column: 10, text: 'request == OfHeartbeat or guardsUpdates() and armed(pendingLease) and phase == Leader' },
+  /* 222 */ { kind: 'if', file, line: 407, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 223 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 81, column: 8, text: 'electorate == None' },
+  /* 224 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 81, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
+  /* 225 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 82, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
+  /* 226 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 86, column: 8, text: 'not mayOwn(self)' },
+  /* 227 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 86, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 228 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 87, column: 8, text: 'grantWaits and mayStand(Admin)' },
+  /* 229 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 88, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
+  /* 230 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 89, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
+  /* 231 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 90, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
+  /* 232 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 92, column: 15, text: 'asked == Some(OfHeartbeat)' },
+  /* 233 */ { kind: 'if', file, line: 244, column: 8, text: 'config.volatile or config.floating' },
+  /* 234 */ { kind: 'when', file, line: 245, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 235 */ { kind: 'if', file, line: 246, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 236 */ { kind: 'assign', file, line: 246, column: 66, text: 'committed := term', field: 'committed' },
+  /* 237 */ { kind: 'if', file, line: 247, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 238 */ { kind: 'assign', file, line: 247, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 239 */ { kind: 'assign', file, line: 248, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
+  /* 240 */ { kind: 'if', file, line: 249, column: 8, text: 'isBlank()' },
+  /* 241 */ { kind: 'if', file, line: 250, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 242 */ { kind: 'assign', file, line: 250, column: 50, text: 'active := true', field: 'active' },
+  /* 243 */ { kind: 'assign', file, line: 251, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 244 */ { kind: 'if', file, line: 252, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 245 */ { kind: 'assign', file, line: 253, column: 5, text: 'keepsGrant := strict() and granted and (holding or spokeBooth)', field: 'keepsGrant' },
+  /* 246 */ { kind: 'assign', file, line: 254, column: 5, text: 'spokeBooth := not strict()', field: 'spokeBooth' },
+  /* 247 */ { kind: 'if', file, line: 255, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 248 */ { kind: 'if', file, line: 255, column: 68, text: 'active' },
+  /* 249 */ { kind: 'if', file, line: 257, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 250 */ { kind: 'assign', file, line: 258, column: 27, text: 'leader := Some(it.site)', field: 'leader' },
+  /* 251 */ { kind: 'if', file, line: 259, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 252 */ { kind: 'assign', file, line: 261, column: 7, text: 'become Follower', field: 'phase' },
+  /* 253 */ { kind: 'if', file, line: 262, column: 10, text: 'guardsPromisedTerm()' },
+  /* 254 */ { kind: 'assign', file, line: 262, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 255 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 17, column: 8, text: 'stored == longPromise()' },
+  /* 256 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 34, text: 'storedPromise := stored', field: 'storedPromise' },
+  /* 257 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 21, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
+  /* 258 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 22, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 259 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 23, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 260 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 24, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 261 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 262 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 26, column: 8, text: 'inUse or revoked' },
+  /* 263 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 264 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 27, column: 8, text: 'revoked' },
+  /* 265 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 28, column: 7, text: 'term := last', field: 'term' },
+  /* 266 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 29, column: 7, text: 'committed := last', field: 'committed' },
+  /* 267 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 33, column: 7, text: 'promisedFor := max(promisedFor, it.length)', field: 'promisedFor' },
+  /* 268 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 34, column: 10, text: 'validFor == 0s' },
+  /* 269 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 34, column: 27, text: 'held := it.held', field: 'held' },
+  /* 270 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 36, column: 5, text: 'storedPromise := stored', field: 'storedPromise' },
+  /* 271 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'active := true', field: 'active' },
+  /* 272 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 38, column: 8, text: 'principal' },
+  /* 273 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 274 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 42, column: 7, text: 'granted := true', field: 'granted' },
+  /* 275 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 43, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 276 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
+  /* 277 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 278 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
+  /* 279 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 280 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 281 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 282 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 283 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
+  /* 284 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 285 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 286 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
+  /* 287 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
+  /* 288 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
+  /* 289 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 290 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 291 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 292 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 293 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 294 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 295 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
+  /* 296 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
+  /* 297 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 298 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
+  /* 299 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
+  /* 300 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 301 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 71, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 302 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 15, text: 'isSilent()' },
+  /* 303 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 304 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 18, text: 'not isSite()' },
+  /* 305 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 76, column: 25, text: 'owner != self' },
+  /* 306 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 79, column: 12, text: 'revoking' },
+  /* 307 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 93, column: 25, text: 'owner != self' },
+  /* 308 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 94, column: 15, text: 'mayRelease()' },
+  /* 309 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 112, column: 8, text: 'command == ToEndHold and not isSilent()' },
+  /* 310 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 116, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 311 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 118, column: 8, text: 'ours and command == ToRevoke' },
+  /* 312 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 118, column: 58, text: 'ours and mayRelease()' },
+  /* 313 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 130, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 314 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 131, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self) and not (isHeld() and granted)' },
+  /* 315 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 33, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 316 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 35, column: 21, text: 'active := false', field: 'active' },
+  /* 317 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 40, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 318 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 40, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 319 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 45, column: 5, text: 'active := false', field: 'active' },
+  /* 320 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 8, text: 'mayLinger()' },
+  /* 321 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 60, text: 'phase != Leader' },
+  /* 322 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 55, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 323 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 56, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 324 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 57, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 325 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 58, column: 7, text: 'committed := term', field: 'committed' },
+  /* 326 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 327 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 62, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 328 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 5, text: 'active := true', field: 'active' },
+  /* 329 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 64, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 330 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 67, column: 7, text: 'granted := true', field: 'granted' },
+  /* 331 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 74, column: 5, text: 'active := true', field: 'active' },
+  /* 332 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 75, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
+  /* 333 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 76, column: 7, text: 'granted := true', field: 'granted' },
+  /* 334 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 77, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 335 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 80, column: 10, text: 'phase == Init or phase == Follower' },
+  /* 336 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 337 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
+  /* 338 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 339 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 340 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 341 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 342 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
+  /* 343 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
+  /* 344 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
+  /* 345 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
+  /* 346 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
+  /* 347 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 41, column: 15, text: 'promiseCoversStop() or config.likeBoothd and config.acquireAfter == 0s' },
+  /* 348 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 8, text: 'config.assisted' },
+  /* 349 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 102, column: 5, text: 'stepped := true', field: 'stepped' },
+  /* 350 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 116, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 351 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'holds and asksForHold' },
+  /* 352 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 120, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
+  /* 353 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 123, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 354 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 125, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
+  /* 355 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 126, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 356 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 128, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 357 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 129, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
+  /* 358 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 129, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 359 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 130, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 360 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 131, column: 8, text: 'sites() subset acked' },
+  /* 361 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 132, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 362 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 133, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
+  /* 363 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 134, column: 10, text: 'not isSoleOwner()' },
+  /* 364 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 135, column: 12, text: 'armed(commit)' },
+  /* 365 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 136, column: 17, text: 'wereBoundTogether()' },
+  /* 366 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 139, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
+  /* 367 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 142, column: 15, text: 'request == OfUpdate and guardsUpdates()' },
+  /* 368 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 143, column: 10, text: 'isMajority(acked) and armed(pendingLease)' },
+  /* 369 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 144, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 370 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 146, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 371 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 149, column: 8, text: 'members() subset acked' },
+  /* 372 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 7, text: 'asked := None', field: 'asked' },
+  /* 373 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 240, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 374 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 241, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
+  /* 375 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 243, column: 8, text: 'isOver(theirs)' },
+  /* 376 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 244, column: 10, text: 'catchesUpOnTerm()' },
+  /* 377 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 245, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
+  /* 378 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 248, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
+  /* 379 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 251, column: 15, text: 'other and theirs < term' },
+  /* 380 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 271, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 381 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 272, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
+  /* 382 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 273, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 383 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 46, column: 5, text: 'measured := Some(if isIdle then now else now with { time: max(now.time, (measured ?? now).time) })', field: 'measured' },
+  /* 384 */ { kind: 'where', file: 'spec/ticket/stop-time.mu', line: 47, column: 32, text: 'epoch > it.epoch' },
+  /* 385 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 47, column: 51, text: 'allowed := None', field: 'allowed' },
+  /* 386 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 48, column: 10, text: 'isFirst or need() != before', reason: 'nothing has changed' },
+  /* 387 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 50, column: 10, text: 'isFirst', reason: 'no election has waited for this' },
+  /* 388 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 51, column: 8, text: 'grantWaits' },
+  /* 389 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 53, column: 15, text: 'granted and phase != Leader and phase != Candidate' },
+  /* 390 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 60, column: 5, text: 'requested := Some(joined(requested, Consent(need: next, epoch: epoch)))', field: 'requested' },
+  /* 391 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 77, column: 10, text: 'requested is Some(it)', reason: 'no change waits' },
+  /* 392 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 79, column: 5, text: 'requested := None', field: 'requested' },
+  /* 393 */ { kind: 'when', file: 'spec/ticket/hold.mu', line: 62, column: 10, text: 'owner == Some(self) and validFor == 0s and measured != None', reason: 'this member has no request outstanding' },
+  /* 394 */ { kind: 'when', file: 'spec/ticket/hold.mu', line: 63, column: 10, text: 'not active and not isSilent()', reason: 'the hold is still needed' },
+  /* 395 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 64, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 396 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 69, column: 8, text: 'leader == Some(self)' },
+  /* 397 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 40, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 398 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 41, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 399 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 44, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 400 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 46, column: 12, text: 'reason == Admin' },
+  /* 401 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 48, column: 11, text: 'forced := false', field: 'forced' },
+  /* 402 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 50, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 403 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
+  /* 404 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 52, column: 81, text: 'leader := None', field: 'leader' },
+  /* 405 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 53, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 406 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 407 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 82, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
+  /* 408 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 86, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 409 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 91, column: 8, text: 'revoked and outdated' },
+  /* 410 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 98, column: 15, text: 'owned and not givenAway' },
+  /* 411 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 100, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
+  /* 412 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 102, column: 15, text: 'not armed(hold)' },
+  /* 413 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 414 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 151, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
+  /* 415 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 152, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 416 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 155, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 417 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 418 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 419 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'committed := term', field: 'committed' },
+  /* 420 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 159, column: 7, text: 'become Follower', field: 'phase' },
+  /* 421 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 161, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 422 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 423 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 173, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 424 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 185, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 425 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 188, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 426 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 191, column: 23, text: 'one == self' },
+  /* 427 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 192, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 428 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 197, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 429 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 200, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 430 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 208, column: 18, text: 'result == YouOutdated' },
+  /* 431 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 209, column: 9, text: 'become Init', field: 'phase' },
+  /* 432 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 211, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 433 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 434 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 215, column: 12, text: 'granted' },
+  /* 435 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 219, column: 9, text: 'become Follower', field: 'phase' },
+  /* 436 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 220, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 437 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 230, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
+  /* 438 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 231, column: 10, text: 'theirs > term' },
+  /* 439 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 234, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 440 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 236, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 441 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 238, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 442 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 263, column: 8, text: 'not isSite()' },
+  /* 443 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 15, text: 'isSilent()' },
+  /* 444 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 267, column: 15, text: 'isContradicted() and not granted and leader ?? self == self' },
+  /* 445 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 269, column: 15, text: 'immediate and isGrantPending()' },
+  /* 446 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 272, column: 10, text: 'confirmed' },
+  /* 447 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 273, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 448 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 275, column: 15, text: 'not mayOwn(self)' },
+  /* 449 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 279, column: 10, text: 'immediate' },
+  /* 450 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 282, column: 9, text: 'forced := false', field: 'forced' },
+  /* 451 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 285, column: 10, text: 'phase != Candidate' },
+  /* 452 */ { kind: 'if', file, line: 337, column: 8, text: '2 * mine() > size(members())' },
+  /* 453 */ { kind: 'if', file, line: 341, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 454 */ { kind: 'assign', file, line: 342, column: 9, text: 'committed := term', field: 'committed' },
+  /* 455 */ { kind: 'assign', file, line: 344, column: 7, text: 'become Follower', field: 'phase' },
+  /* 456 */ { kind: 'assign', file, line: 345, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 457 */ { kind: 'if', file, line: 381, column: 8, text: 'leader == Some(self)' },
+  /* 458 */ { kind: 'if', file, line: 383, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 459 */ { kind: 'if', file, line: 386, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -3512,6 +4114,9 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'vacant', shape: { kind: 'bool' }, durable: true },
     { name: 'complete', shape: { kind: 'bool' }, durable: true },
     { name: 'promisedFor', shape: { kind: 'duration' }, durable: true },
+    { name: 'spokeBooth', shape: { kind: 'bool' }, durable: true },
+    { name: 'held', shape: { kind: 'option', of: HoldShape }, durable: true },
+    { name: 'holding', shape: { kind: 'bool' }, durable: true },
     { name: 'committed', shape: { kind: 'int' }, durable: false },
     { name: 'votedFor', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'reason', shape: ReasonShape, durable: false },
@@ -3522,6 +4127,7 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'blanks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'forced', shape: { kind: 'bool' }, durable: false },
     { name: 'unverified', shape: { kind: 'bool' }, durable: false },
+    { name: 'keepsGrant', shape: { kind: 'bool' }, durable: false },
     { name: 'leaving', shape: { kind: 'bool' }, durable: false },
     { name: 'retired', shape: { kind: 'bool' }, durable: false },
     { name: 'releasing', shape: { kind: 'bool' }, durable: false },
@@ -3563,6 +4169,13 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'electorate', shape: { kind: 'option', of: ElectorateShape }, durable: false },
     { name: 'grantWaits', shape: { kind: 'bool' }, durable: false },
     { name: 'leaseVersion', shape: { kind: 'int' }, durable: false, phases: ['Leader'] },
+    { name: 'storedPromise', shape: { kind: 'option', of: LongPromiseShape }, durable: false },
+    { name: 'measured', shape: { kind: 'option', of: StopNeedShape }, durable: false },
+    { name: 'requested', shape: { kind: 'option', of: ConsentShape }, durable: false },
+    { name: 'allowed', shape: { kind: 'option', of: ConsentShape }, durable: false },
+    { name: 'coveredExcess', shape: { kind: 'duration' }, durable: false, phases: ['Leader'] },
+    { name: 'asksForHold', shape: { kind: 'bool' }, durable: false, phases: ['Leader'] },
+    { name: 'holders', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Leader'] },
   ],
   fresh,
   react,
@@ -3572,6 +4185,7 @@ const rules: Rules<TicketConfig, TicketState> = {
 export const Ticket: Machine<TicketConfig, TicketState, {
   hears: ElectorateChanged
     | CheckLease
+    | PromiseStored
     | Resume
     | CandidacyChanged
     | SiteUnavailable
@@ -3582,6 +4196,9 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | GrantFound
     | HandGrantFound
     | ClockStepped
+    | SiteMeasured
+    | AskConsent
+    | ConfirmSiteOff
     | EligibilityChecked
     | GrantTicket,
   emits: LeaseChecked
@@ -3592,6 +4209,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | RevokeCompleted
     | MayExit
     | WriteTicket
+    | ConsentAnswered
     | CheckEligibility
     | Elected
     | Declined
@@ -3604,9 +4222,9 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | Ack
     | Heartbeat
     | Update
+    | Rejected
     | RequestVote
     | VoteFor
-    | Rejected
     | Forwarded,
 }> = {
   kind: 'machine',
@@ -3633,6 +4251,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     { kind: 'record', name: 'announce', tag: true, fields: [] },
     { kind: 'record', name: 'damping', tag: true, fields: [] },
     { kind: 'record', name: 'inquiry', tag: true, fields: [] },
+    { kind: 'record', name: 'consent', tag: true, fields: [] },
   ],
   receives: [
     RevokeShape,
@@ -3642,13 +4261,14 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     AckShape,
     HeartbeatShape,
     UpdateShape,
+    RejectedShape,
     RequestVoteShape,
     VoteForShape,
-    RejectedShape,
   ],
   hears: [
     ElectorateChangedShape,
     CheckLeaseShape,
+    PromiseStoredShape,
     ResumeShape,
     CandidacyChangedShape,
     SiteUnavailableShape,
@@ -3659,6 +4279,9 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     GrantFoundShape,
     HandGrantFoundShape,
     ClockSteppedShape,
+    SiteMeasuredShape,
+    AskConsentShape,
+    ConfirmSiteOffShape,
     EligibilityCheckedShape,
     GrantTicketShape,
   ],
@@ -3666,13 +4289,14 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     AskStatusShape,
     VoteForShape,
     AckShape,
+    ForwardedShape,
     RequestVoteShape,
     RejectedShape,
     HeartbeatShape,
     UpdateShape,
     RevokeShape,
-    ForwardedShape,
     MyIndexShape,
+    ForwardShape,
   ],
   emits: [
     LeaseCheckedShape,
@@ -3683,6 +4307,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     RevokeCompletedShape,
     MayExitShape,
     WriteTicketShape,
+    ConsentAnsweredShape,
     CheckEligibilityShape,
     ElectedShape,
     DeclinedShape,

@@ -7,7 +7,8 @@
 /// Invariants: at most one partition of a site acts for it (`onePrincipal`, in `SiteSplits`), and a site that bids 0 is never granted
 /// the ticket (`neverToBidZero`, in `RegistryWithdrawsEarly`).
 
-use ticket/messages: Obstacle, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
+use ticket/messages: Obstacle, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing, ModesCompared,
+  SiteMeasured, StopNeed, covers
 use ticket/bids: Bid, Offer
 
 /// An `attr-prereq`. It applies to grants by an operator, or else to elections.
@@ -70,6 +71,8 @@ machine Candidacy {
     reportLife: duration = 15s
     /// Whether the member (the ticket daemon) runs as a resource of its site's cluster; see `ticket/floating`.
     floating: bool = false
+    /// In booth's protocol: the time that the other members wait for this site to stop.
+    longestStop: duration? = None
     /// For models: the bid at the first start.
     initial: Bid? = None
     /// For models: run numbers wrap around at this value.
@@ -87,6 +90,9 @@ machine Candidacy {
     /// As last reported, no other partition can start a second member: the site has one node, or is in maintenance mode. A principal
     /// member then stays so. Its service may be running unmanaged, and would not stop if the lease expired.
     unrivalled: bool = false
+    modesDiffer: bool = false
+    /// Why the protocol could not protect this site's resources, as last measured.
+    exposure: Obstacle? = None
     /// The last result of the handler.
     passed: bool? = None
     run: int = 0
@@ -119,6 +125,8 @@ machine Candidacy {
   /// The reason, other than the handler, why this site may not own the ticket.
   fn obstacle(byOperator: bool): Obstacle? = match unmet(config.prerequisites, attributes, byOperator) {
     _ where isWithdrawn() => Some(NoBid)
+    _ where modesDiffer => Some(ModesDiffer)
+    _ where exposure != None => exposure
     // An operator may grant a ticket before the cluster has started.
     _ where not isAvailable() and (isWatched() or not byOperator) => Some(NoQuorum)
     Some(name) => Some(PrerequisiteFailed(name))
@@ -175,6 +183,20 @@ machine Candidacy {
   routine applyBid() {
     publish()
     if bidValue() > 0 { runHandler() }
+  }
+
+  on ModesCompared(differ) {
+    modesDiffer := differ
+    publish()
+  }
+  on SiteMeasured(need, outlivesMember) {
+    let found = match config.longestStop {
+      Some(time) => if covers(StopNeed(time), need) then None else Some(StopsTooSlowly(need))
+      None => if outlivesMember and not config.floating then Some(NotFloating) else None
+    }
+    when found != exposure else "nothing has changed"
+    exposure := found
+    publish()
   }
 
   on PartitionIs(partition: now, leftActive) {

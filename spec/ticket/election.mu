@@ -15,9 +15,10 @@ part of Ticket {
   routine elect(why: Reason) {
     when not retired and not isSilent() and isSite() else "this member cannot own the ticket"
     when why == Admin or revoking or not armed(abstain) else "the other sites go first"
-    grantWaits := (grantWaits or why == Admin) and not mayStand(why)
-    if not mayStand(why) {
-      if why == Admin { emit Answered(result: Pending) }
+    let waits = not mayStand(why) or not isMeasured() and not revoking
+    grantWaits := (grantWaits or why == Admin) and waits
+    if waits {
+      if why == Admin and isMeasured() { emit Answered(result: Pending) }
       arm retryTimeout
     } else if config.assisted and not revoking and not (renewsInheritedGrant() and granted) {
       when why == Admin or not consulting else "it has asked"
@@ -198,7 +199,12 @@ part of Ticket {
       }
       Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "the peer has missed the revoke"
       // The minimum wait prevents a burst of elections during the last moments of a lease.
-      Some(one) => follow(one, theirs, max(validFor, if rechecksSoon() then config.recheck else config.timeout), peer)
+      Some(one) => follow(
+        one,
+        theirs,
+        max(inOwnUnit(validFor, peer), if rechecksSoon() then config.recheck else config.timeout),
+        peer
+      )
       None => if result == YouOutdated {
         become Init
         resetForOwner(None)
@@ -233,8 +239,6 @@ part of Ticket {
     sendHeartbeat()
   }
 
-  ignore Rejected in Init, Follower because "this member has no request outstanding"
-
   routine win() {
     // If all sites have answered, none of them owns the ticket.
     let safe = not armed(commit) or sites() subset keys(votes)
@@ -249,7 +253,8 @@ part of Ticket {
     committed := term
     lastOwned := term
     if not safe { arm commit for waits }
-    arm expires for if timesLeaseFromHeartbeat() then config.expire - 2 * config.expire div config.drift
+    arm expires for if timesLeaseFromHeartbeat() or guardsUpdates()
+      then config.expire - 2 * config.expire div config.drift
     else config.expire
     sendHeartbeat()
   }

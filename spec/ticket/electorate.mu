@@ -21,7 +21,7 @@ part of Ticket {
   fn ownIncarnation(): int = if electorate is Some(it) then it.incarnation else 0
   fn known(peer: Node): KnownPeer? = if electorate is Some(it) then get(it.peers, peer) else None
 
-  /// Whether this site has no state, and has not heard from a member that may know of an owner. Time does not end that.
+  /// Whether this member has no state, and has not heard from a member that may know of an owner. Time does not end that.
   fn lacksAnswers(): bool = if electorate is Some(it) then isBlank() and it.unheard != {} else false
 
   /// Whether a member of another registry answers this site, which has no confirmed state. Not even an operator overrides that.
@@ -55,12 +55,19 @@ part of Ticket {
   /// A promise covers the owner's times, if they are longer than those in this member's file.
   fn stopTimeOf(owner: Node): duration =
     if known(owner) is Some(it) then max(it.acquireAfter, config.acquireAfter) else config.acquireAfter
+  /// The lease that a heartbeat asks for, without that time.
   fn leaseOf(owner: Node, validFor: duration): duration =
-    if known(owner) is Some(it) then max(it.expire, plausible(validFor, owner)) else validFor
-  /// booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
-  /// thousand leases.
-  fn plausible(validFor: duration, source: Node): duration =
-    if known(source) is Some(it) and it.hasOtherUnit then min(validFor, it.expire + 2 * it.acquireAfter) else validFor
+    if not promiseCoversStop() then validFor
+    else max(
+      if known(owner) is Some(it) then it.expire else config.expire,
+      inOwnUnit(validFor, owner) - stopTimeOf(owner)
+    )
+  /// booth's wire has seconds or milliseconds, depending on the file.
+  fn inOwnUnit(validFor: duration, source: Node): duration = match known(source) {
+    Some(it) where it.hasOtherUnit => if it.hasFractions then validFor div 1_000 else validFor * 1_000
+    _ => validFor
+  }
+  fn isSteady(owner: Node): bool = if known(owner) is Some(it) then it.steady else true
 
   /// A term in which the owner had a lease after this member started. A model's member that never loses its state needs no evidence.
   fn termOwnedSinceStart(owner: Node): int? = match known(owner) {
@@ -97,7 +104,7 @@ part of Ticket {
 
   /// A blank member may have promised the lease of a file with longer times than its own.
   routine outwaitLongerLeases(longest: duration) {
-    when armed(restartWait) and longest > promisedFor else "the wait covers every lease"
+    when isBlank() and longest > promisedFor else "the wait covers every lease"
     arm restartWait for left(restartWait) + longest - promisedFor
     promisedFor := longest
   }
@@ -108,7 +115,9 @@ part of Ticket {
     emit LeaseChecked(facts: leaseFacts(true))
   }
 
-  on CheckLease {
+  on CheckLease { reportLease() }
+
+  routine reportLease() {
     emit LeaseChecked(facts: leaseFacts(phase == Leader and confirmed and left(expires) > 0s))
   }
 
@@ -118,6 +127,8 @@ part of Ticket {
       // A forgotten promise ends in time, even if the wait for other sites does not.
       blank: isBlank() and (armed(restartWait) or not lacksAnswers()),
       ownedTerm: if isOwner then Some(term) else None,
-      version: if phase == Leader and confirmed or granted or armed(hold) then Some(leaseVersion) else None
+      version: if phase == Leader and confirmed or granted or armed(hold) then Some(leaseVersion) else None,
+      stopTime: if measured == None then None else Some(stopTime()),
+      mayLinger: mayLinger()
     )
 }

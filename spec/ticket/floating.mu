@@ -2,10 +2,22 @@
 /// finds in the cluster. It takes part in the protocol only while its partition is the principal one (see `isPrincipal` in
 /// `ticket/candidacy`).
 
-use ticket/messages: AskStatus, Resume
+use ticket/messages: AskStatus, LongPromise, PromiseStored, Resume, beyond
 
 part of Ticket {
-  on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse) {
+  state {
+    /// The promise that the cluster is known to have.
+    storedPromise: LongPromise? = None
+  }
+
+  fn longPromise(): LongPromise? =
+    if config.floating then beyond(config.expire + config.acquireAfter, promisedFor, held) else None
+
+  on PromiseStored(promise: stored) {
+    if stored == longPromise() { storedPromise := stored }
+  }
+
+  on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse, promise: stored) {
     when config.floating and not resumed else "the member has its own state"
     resumed := true
     revoked := wasRevoked
@@ -17,6 +29,11 @@ part of Ticket {
       committed := last
       arm stopping
     }
+    if stored is Some(it) {
+      promisedFor := max(promisedFor, it.length)
+      if validFor == 0s { held := it.held }
+    }
+    storedPromise := stored
     active := true
     if principal { joinProtocol() }
     if principal and validFor > 0s and not revoked {
@@ -32,16 +49,17 @@ part of Ticket {
   }
 
   /// Joins the protocol as a blank member: one that may have forgotten a lease that it promised. Without fencing, the member of another
-  /// partition may have promised leases until it noticed the split. A second `acquireAfter` covers that time.
+  /// partition may have promised leases until it noticed the split. A second time to stop covers that.
   routine joinProtocol() {
     become Init
     complete := false
     if not revoked { committed := -1 }
-    arm restartWait for config.expire + 2 * config.acquireAfter
-    if active { arm hold }
+    arm restartWait for 2 * promisedFor - config.expire
+    if active { arm hold for max(promisedFor, config.expire + stopTime()) }
     send AskStatus to others()
     arm retryTimeout
     inquireLater()
+    if held is Some(it) { follow(it.site, it.term, promisedFor, self) }
   }
 
   /// Leaves the protocol without notifying the other members, because the principal partition may continue with the same lease.

@@ -1,10 +1,10 @@
-/// Delivers an operator's revoke or release to the owner of the ticket.
+/// Delivers an operator's revoke or release to the owner of the ticket, and the end of a hold to all other members.
 ///
 /// In a normal run, `Delegate` makes this machine send `Forward`. The owner answers each copy with `Forwarded`: `Accepted` while its
 /// resources stop, and then `Completed`. If no answer comes, the operator is redirected to the owner. `RegistryRevokes` and
 /// `RegistryReleases` check that a forwarded command completes (`relinquished`).
 
-use ticket/messages: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, RevokeCompleted
+use ticket/messages: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, HoldEnded, RevokeCompleted
 
 /// A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
 type PendingCommand as "Errand" = { owners: set<Node>, term: int, timeouts as "silences": int }
@@ -49,7 +49,7 @@ machine Forwarder {
         outstanding[command].timeouts := -1
         arm poll(command) for min(config.timeout, config.follow)
       }
-      NotOwner where outstanding[command].owners != { peer } => outstanding[command].owners :=
+      _ where (progress == NotOwner or command == ToEndHold) and outstanding[command].owners != { peer } => outstanding[command].owners :=
         outstanding[command].owners - { peer }
       NotOwner => {
         finish(command)
@@ -61,7 +61,11 @@ machine Forwarder {
       }
       Completed => {
         finish(command)
-        if command == ToRevoke { emit RevokeCompleted } else { emit HandedOver }
+        match command {
+          ToRevoke => emit RevokeCompleted
+          ToRelease => emit HandedOver
+          ToEndHold => emit HoldEnded
+        }
       }
     }
   }

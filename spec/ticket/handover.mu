@@ -1,7 +1,7 @@
 /// The voluntary end of ownership: revoke, release and shutdown. The owner renews its lease until its site reports that the resources
 /// have stopped. After a release or a shutdown the other sites elect a new owner; after a revoke they do not.
 ///
-/// `Ticket` runs either boothd's protocol or the stricter one of `--registry`; a member that runs the latter is called a registry.
+/// `Ticket` runs either boothd's protocol or the stricter one that is the default; a member that runs the latter is called a registry.
 /// Predicates such as `handsOverOnShutdown` and `revokesByMajority` are true only for a registry (ticket/registry-rules). The
 /// variables and timers are declared in ticket/ticket.
 
@@ -59,6 +59,7 @@ part of Ticket {
     lastOwned := last
     become Init
     resetForOwner(None)
+    held := None
     revoked := true
     inquireLater()
     writeGrant(false)
@@ -108,22 +109,26 @@ part of Ticket {
 
   /// The sender repeats the command until it has completed.
   on Forward(command, term: theirs) from peer {
+    if command == ToEndHold and not isSilent() {
+      answerSiteOff(theirs, peer)
+      return
+    }
     when isSite() and not isSilent() else "this member cannot own the ticket"
     let ours = theirs >= committed and (leader == Some(self) or command == ToRevoke and leader == None and vacant)
     if ours and command == ToRevoke { revoke() } else if ours and mayRelease() { release() }
     let progress = match command {
       ToRevoke => if revoking then Accepted else if revoked then Completed else NotOwner
-      ToRelease =>
+      _ =>
         if releasing then Accepted else if leader != Some(self) then Completed else if ours then Unwanted else NotOwner
     }
     send Forwarded(command, progress: progress) to peer
   }
 
   /// A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
-  /// member, which its cluster restarts on another node.
+  /// member, which its cluster restarts on another node, and an owner with a hold.
   on ShutDown {
     leaving := true
-    if handsOverOnShutdown() and not config.floating and leader == Some(self) {
+    if handsOverOnShutdown() and not config.floating and leader == Some(self) and not (isHeld() and granted) {
       drain()
     } else {
       exit()
@@ -146,6 +151,7 @@ part of Ticket {
     when not active else "resources may still be active"
     cancel hold
     cancel grace
+    giveConsent()
     if revoking and leader == Some(self) {
       markRevoked(term)
     } else if (leaving or releasing) and leader == Some(self) {

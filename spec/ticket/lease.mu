@@ -2,7 +2,7 @@
 /// `Update` then announces that lease. When the lease expires, the sites start an election.
 
 use totem/clock: ClockStepped
-use ticket/messages: Reason, Request, Heartbeat, Update, Ack, Answered, Renewing
+use ticket/messages: Reason, Request, Heartbeat, Update, Ack, Rejected, Answered, Renewing
 
 part of Ticket {
   /// The site to which this member has promised a lease that is still running.
@@ -15,7 +15,10 @@ part of Ticket {
   /// prolong a dead owner's lease for ever.
   routine follow(owner: Node, theirs: int, validFor: duration, source: Node) {
     let margin = if source == owner then stopTimeOf(owner) else 0s
-    let promised = if promiseCoversStop() then max(left(expires), plausible(validFor, source) + margin) else validFor
+    let promised =
+      if promiseCoversStop() then max(left(expires), validFor + margin)
+      else if guardsUpdates() and leader == Some(owner) then max(left(expires), validFor)
+      else validFor
     let latest = if leader == Some(owner) then max(promisedTerm, theirs) else theirs
     become Follower
     resetForOwner(Some(owner))
@@ -32,7 +35,14 @@ part of Ticket {
   }
 
   on expires in Follower {
-    if promiseCoversStop() or config.acquireAfter == 0s { loseOwner(TicketLost) } else { arm lost }
+    if held is Some(it) {
+      arm expires for config.timeout
+      send Rejected(result: TermStillValid, leader: Some(it.site), term: it.term, validFor: 0s) to it.site
+    } else if promiseCoversStop() or config.likeBoothd and config.acquireAfter == 0s {
+      loseOwner(TicketLost)
+    } else {
+      arm lost
+    }
   }
 
   on lost in Follower { loseOwner(TicketLost) }
@@ -40,7 +50,7 @@ part of Ticket {
   on expires in Leader { endLease() }
 
   routine endLease() {
-    if withholdsVoteWhileActive() and active { arm hold for max(left(hold), config.acquireAfter) }
+    if withholdsVoteWhileActive() and active { arm hold for max(left(hold), stopTime()) }
     loseOwner(Reacquire)
   }
 
@@ -56,6 +66,7 @@ part of Ticket {
     committed := term
     become Follower
     resetForOwner(None)
+    held := None
     vacant := tracksVacancy()
     when isSite() else "an arbitrator only votes"
     writeGrant(false)
@@ -71,8 +82,13 @@ part of Ticket {
       round := (round + 1) mod config.rounds
       arm pendingLease
     }
+    settleHold()
     beginRequest(OfHeartbeat)
     sendRequest(OfHeartbeat, others())
+    when isHeld() and granted and left(expires) > 0s else "only a majority can renew the lease"
+    arm expires for left(pendingLease)
+    stepped := false
+    useLease()
   }
 
   on renew in Leader {
@@ -95,9 +111,10 @@ part of Ticket {
     if isMajority(deserters) { endLease() }
   }
 
-  on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival) from peer in Init, Leader {
+  on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival, holds) from peer in Init, Leader {
     // An acknowledgement that arrives after the majority still carries the offer of its site.
     if phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round {
+      if holds and asksForHold { noteHolder(peer) }
       recordOffer(rival, peer)
     }
     when asked == Some(request)
@@ -122,6 +139,8 @@ part of Ticket {
         ackedBefore := ackedBefore + acked
         sendHeartbeat()
       }
+    } else if request == OfUpdate and guardsUpdates() {
+      if isMajority(acked) and armed(pendingLease) { extendLease() }
     } else if request == OfUpdate and not granted {
       commitTicket()
     } else if request == OfRevoke and isMajority(acked) {
@@ -153,12 +172,17 @@ part of Ticket {
 
   /// A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
   routine confirm() {
-    arm expires for if timesLeaseFromHeartbeat() then left(pendingLease) else config.expire
-    cancel pendingLease
+    if guardsUpdates() {
+      arm pendingLease
+    } else {
+      arm expires for if timesLeaseFromHeartbeat() then left(pendingLease) else config.expire
+      cancel pendingLease
+    }
     confirmed := true
     deserters := {}
     stepped := false
-    promisedFor := config.expire + config.acquireAfter
+    coveredExcess := stopTime() - config.acquireAfter
+    promisedFor := config.expire + stopTime()
     recordLeaseVersion()
     if forced and granted { emit Answered(result: Success) }
     forced := false
@@ -166,7 +190,20 @@ part of Ticket {
     arm renew
     beginRequest(OfUpdate)
     sendRequest(OfUpdate, others())
+    giveConsent()
+    if not guardsUpdates() { useLease() }
+  }
+
+  routine extendLease() {
+    arm expires for left(pendingLease)
+    cancel pendingLease
+    useLease()
+  }
+
+  /// Passes a renewed lease on to the cluster.
+  routine useLease() {
     cancel inherited
+    keepsGrant := false
     if not willing { releasing := true }
     if revoking or leaving or releasing {
       drain()
@@ -183,6 +220,7 @@ part of Ticket {
       else "another site may own the ticket, or may still be stopping"
     when not revoking and not leaving and not releasing and not retired else "the ticket is being handed over"
     when not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s) else "the lease may be over"
+    when granted or stopTime() <= config.acquireAfter + coveredExcess else "the promises do not cover the stop yet"
     if not granted { emit Answered(result: Success) }
     unanswered := {}
     writeGrant(true)
@@ -198,7 +236,7 @@ part of Ticket {
 
   ignore pendingLease in Init, Follower, Candidate, Leader because "the lease ends by itself"
 
-  on Heartbeat(term: theirs, validFor, round: theirRound, incarnation) from peer {
+  on Heartbeat(term: theirs, validFor, round: theirRound, incarnation, holds) from peer {
     when not isSilent() else "another partition may act for this site"
     when mayOwn(peer) and countsSameVotes(peer, incarnation) else "the sender may count another majority"
     let other = leader is Some(_) and leader != Some(peer)
@@ -214,6 +252,7 @@ part of Ticket {
       reject(TermOutdated, peer)
     } else {
       promise(peer, theirs, leaseOf(peer, validFor))
+      noteHold(peer, theirs, holds)
       acknowledge(OfHeartbeat, theirRound, peer)
     }
   }
@@ -232,9 +271,11 @@ part of Ticket {
     when not isSilent() else "another partition may act for this site"
     when not isOver(theirs) else "the term of the update is over"
     if leader is Some(_) and leader != Some(peer) {
+      // The sender has a majority, so the hold had none, or has ended.
+      endHoldBefore(theirs)
       reject(TermStillValid, peer)
     } else {
-      follow(peer, theirs, validFor, peer)
+      follow(peer, theirs, inOwnUnit(validFor, peer), peer)
       recallPromise()
       writeGrant(false)
       acknowledge(OfUpdate, 0, peer)
@@ -246,12 +287,23 @@ part of Ticket {
   routine recallPromise() {
     when promisee() is Some(owner) and isBlank() else "this member has forgotten nothing, or knows of no owner"
     when termOwnedSinceStart(owner) is Some(owned) and not isOver(owned) else "the owner's lease may be an earlier one"
+    when held != None or isSteady(owner) else "the owner may rely on a hold"
     promise(owner, owned, max(leaseOf(owner, config.expire), left(restartWait) - stopTimeOf(owner)))
     markComplete()
   }
 
   routine acknowledge(request: Request, number: int, peer: Node) {
     when not armed(hold) else "resources may still be active here"
-    send Ack(request, leader: leader, term: term, round: number, blank: isBlank(), offer: offer) to peer
+    if storedPromise != longPromise() { storedPromise := None }
+    when storedPromise == longPromise() else "the successor of a floating member would not know of the promise"
+    send Ack(
+      request,
+      leader: leader,
+      term: term,
+      round: number,
+      blank: isBlank(),
+      offer: offer,
+      holds: held != None
+    ) to peer
   }
 }

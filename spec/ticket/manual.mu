@@ -1,12 +1,12 @@
 /// A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
 /// revoked. The messages are those of `Ticket`, without the votes. A member is a site or an arbitrator.
 ///
-/// In a normal run, an operator grants the ticket (`GrantTicket`), the machine `Candidacy` finds the site eligible, and the site writes
-/// the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
+/// In a normal run, an operator grants the ticket (`GrantTicket`), all other sites answer that they do not have it, `Candidacy` finds
+/// the site eligible, and the site writes the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
 /// and sends `Revoke`.
 ///
-/// Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
-/// machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
+/// With `--immediate` a site asks no other. The machine reports the two owners that this can cause with `SeveralOwners`.
+/// `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
 
 use ticket/messages: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
   GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
@@ -43,12 +43,14 @@ machine ManualTicket {
     asked: Request? = None
     acked: set<Node> = {}
     retry: int = 0
-    /// A grant waits for `EligibilityChecked`.
+    /// A grant waits for the answers of these sites, and then for `EligibilityChecked`.
+    unheard: set<Node> = {}
     consulting: bool = false
     /// Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
     principal: bool = true
   }
   timer retryTimeout as "again" = config.timeout
+  timer answers = config.timeout
   /// The owner sends heartbeats at least as often as boothd does.
   timer renew = min(config.renewalFreq, 60s)
   /// A revoke is repeated only `retries` times, so a member asks an owner whose heartbeats have stopped.
@@ -139,7 +141,10 @@ machine ManualTicket {
 
   // ---------------------------------------------------------------- the others
 
-  on AskStatus from peer { send MyIndex(leader: leader(), term: term, validFor: 0s) to peer }
+  on AskStatus from peer {
+    when unheard == {} and not consulting else "this site may be about to have the ticket"
+    send MyIndex(leader: leader(), term: term, validFor: 0s) to peer
+  }
   on silence {
     when owners - { self } != {} else "no other site is believed to own the ticket"
     send AskStatus to owners - { self }
@@ -148,6 +153,11 @@ machine ManualTicket {
   /// A member believes only a site's report about itself.
   on MyIndex(leader: owner, term: theirs) from peer {
     if owner == Some(peer) { follow(peer, theirs) } else { owners := owners - { peer } }
+    when peer in unheard else "no grant waits for this answer"
+    unheard := if owners == {} then unheard - { peer } else {}
+    when unheard == {} else "another site may have the ticket"
+    cancel answers
+    if owners == {} { consult() } else { emit Answered(result: Overgrant) }
   }
   routine follow(owner: Node, theirs: int) {
     let known = owner in owners
@@ -187,10 +197,23 @@ machine ManualTicket {
       emit Answered(result: Overgrant)
     } else if not principal {
       emit Declined(obstacle: NoQuorum)
+    } else if immediate or config.sites == { self } {
+      consult()
     } else {
-      consulting := true
-      emit CheckEligibility(byOperator: true)
+      unheard := config.sites - { self }
+      send AskStatus to unheard
+      arm answers
     }
+  }
+  on answers {
+    emit Declined(obstacle: SitesSilent(unheard))
+    unheard := {}
+  }
+  routine consult() {
+    unheard := {}
+    cancel answers
+    consulting := true
+    emit CheckEligibility(byOperator: true)
   }
   on EligibilityChecked(obstacle) {
     when consulting else "no grant waits"

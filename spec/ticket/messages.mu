@@ -23,12 +23,34 @@ type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node
 /// down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
 /// and left unmanaged resources active.
 type SiteStatus = AllStopped | Unobserved | NodeShutDown | LeftRunning
-/// Why an operator's request is refused. `NoTaker`: no other site answers and bids.
-type Obstacle = NoBid | NoQuorum | HandlerFailed | PrerequisiteFailed(name: text) | NoTaker
-/// An operator's command that only the owner can execute.
-type Command = ToRevoke | ToRelease
+/// Why an operator's request is refused. `NoTaker`: no other site answers and bids. `ModesDiffer`: a member follows another protocol.
+/// `StopsTooSlowly`: booth's protocol cannot cover the site's need. `NotFloating`: the grant would outlive this member's machine.
+/// `SitesSilent`: these sites may have a manual ticket.
+type Obstacle =
+  | NoBid
+  | NoQuorum
+  | HandlerFailed
+  | PrerequisiteFailed(name: text)
+  | NoTaker
+  | ModesDiffer
+  | StopsTooSlowly(need: StopNeed)
+  | NotFloating
+  | SitesSilent(sites: set<Node>)
+/// An operator's command that other members have to execute: the owner, or for `ToEndHold` all but the owner.
+type Command = ToRevoke | ToRelease | ToEndHold
 /// The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
 type Progress = Accepted | Completed | NotOwner | Unwanted
+
+/// How long the resources of a site can stay active after the end of its lease. With `holds`, there is no bound.
+type StopNeed = { time: duration, holds: bool = false }
+fn covers(a: StopNeed, b: StopNeed): bool = a.time >= b.time and (a.holds or not b.holds)
+fn greater(a: StopNeed, b: StopNeed): StopNeed = StopNeed(time: max(a.time, b.time), holds: a.holds or b.holds)
+/// A promise without an end, which a site has asked for in this term.
+type Hold = { site: Node, term: int }
+/// What a floating member has promised beyond the times of its file.
+type LongPromise = { length: duration, held: Hold? }
+fn beyond(usual: duration, length: duration, held: Hold?): LongPromise? =
+  if held != None or length > usual then Some(LongPromise(length: length, held: held)) else None
 
 /// Asks a member for its view of the ticket.
 message AskStatus
@@ -48,13 +70,23 @@ message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
 /// A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
 message VoteFor(leader: Node?, term: int, offer: Offer? = None, incarnation: int = 0)
 /// The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
-message Heartbeat(term: int, validFor: duration, round: int, incarnation: int = 0)
+/// In a registry, `validFor` includes the time that the owner needs to stop, and `holds` asks for a hold or ends one.
+message Heartbeat(term: int, validFor: duration, round: int, incarnation: int = 0, holds: bool? = None)
 /// The owner announces the lease that a majority has acknowledged.
 message Update(term: int, validFor: duration)
 /// `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
 message Revoke(term: int, drained: bool, incarnation: int = 0)
-/// `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
-message Ack(request: Request, leader: Node?, term: int, round: int, blank: bool, offer: Offer? = None)
+/// `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site. `holds`: it has
+/// stored a hold for the receiver.
+message Ack(
+  request: Request,
+  leader: Node?,
+  term: int,
+  round: int,
+  blank: bool,
+  offer: Offer? = None,
+  holds: bool = false
+)
 message Rejected(result: Refusal, leader: Node?, term: int, validFor: duration)
 /// An operator's command for the owner of this term. boothd does not know it.
 message Forward(command: Command, term: int)
@@ -65,6 +97,9 @@ signal GrantTicket(immediate: bool)
 signal RevokeTicket
 /// Stop the resources, and let another site take over.
 signal ReleaseTicket
+/// An operator asserts that the site which holds the ticket is off. `HoldEnded` follows when all other members know.
+signal ConfirmSiteOff
+signal HoldEnded
 signal Answered(result: Result)
 signal Declined(obstacle: Obstacle)
 /// A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
@@ -87,7 +122,24 @@ signal GrantFound(term: int, validFor: duration)
 signal HandGrantFound
 /// Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
 /// the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
-signal Resume(term: int, revoked: bool, revoking: bool, validFor: duration, inUse: bool = false)
+signal Resume(
+  term: int,
+  revoked: bool,
+  revoking: bool,
+  validFor: duration,
+  inUse: bool = false,
+  promise: LongPromise? = None
+)
+/// From the host of a floating member: its successor would find this in the cluster.
+signal PromiseStored(promise: LongPromise?)
+/// From the host: the need of the site's CIB of this epoch. `isIdle`: the cluster has no action in progress. `outlivesMember`: the
+/// cluster has other machines, on which the grant would stay for ever if that of this member failed.
+signal SiteMeasured(need: StopNeed, epoch: int = 0, isIdle: bool = true, outlivesMember: bool = false)
+/// The site's cluster is about to change the CIB of this epoch into one with that need. One answer may serve several requests.
+signal AskConsent(need: StopNeed, epoch: int)
+signal ConsentAnswered(need: StopNeed, isGiven: bool)
+/// From `RegistryMembers`: whether a member has another protocol or mode.
+signal ModesCompared(differ: bool)
 signal Elected(term: int, voters: set<Node>)
 
 /// From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is

@@ -1,9 +1,13 @@
-/// The rules in which the registry (`--registry`) differs from booth's protocol, with one predicate for each. All of them are true for a
+/// The rules in which the registry differs from booth's protocol, with one predicate for each. All of them are true for a
 /// registry and false for booth. The other parts of `Ticket` call the predicate of the rule that they implement.
 
 part of Ticket {
   /// Whether this member runs the registry's protocol.
   fn strict(): bool = config.protocol == Registry
+
+  /// What booth's wire allows against a lost update. The owner extends its lease only when a majority has acknowledged the update, a
+  /// follower never shortens a lease, and it waits for a further `renewalFreq`, by which the lease of a boothd may be longer.
+  fn guardsUpdates(): bool = not strict() and not config.likeBoothd
 
   // ---------------------------------------------------------------- leases
 
@@ -15,7 +19,7 @@ part of Ticket {
   /// It neither renews nor grants once that lease has run out. boothd times the lease from the acknowledgement.
   fn timesLeaseFromHeartbeat(): bool = strict()
 
-  /// A follower's lease includes `acquireAfter`, and no later message shortens it. boothd takes the latest reported lease, and waits
+  /// A follower's lease includes the owner's time to stop, and no later message shortens it. boothd takes the latest reported lease, and waits
   /// for `acquireAfter` when that has expired.
   fn promiseCoversStop(): bool = strict()
 
@@ -75,7 +79,7 @@ part of Ticket {
 
   /// A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
   /// the ticket.
-  fn revokesOldGrant(): bool = strict()
+  fn revokesOldGrant(): bool = strict() and not keepsGrant
 
   /// A site whose cluster has a grant by hand stands for election, so that a lease replaces that grant.
   fn keepsHandGrant(): bool = strict()

@@ -22,7 +22,11 @@ part of Ticket {
 
   /// The resources cannot be observed. A registry allows `acquireAfter` for their stop.
   routine allowForStop() {
-    if not waitsForStop() { active := false } else if active and not armed(grace) { arm grace }
+    if not waitsForStop() {
+      active := false
+    } else if active and not armed(grace) {
+      arm grace for stopTime()
+    }
   }
 
   on SiteReported(status) {
@@ -43,7 +47,7 @@ part of Ticket {
   }
 
   on hold {
-    if phase != Leader { exit() }
+    if mayLinger() { arm hold for config.timeout } else if phase != Leader { exit() }
   }
 
   /// A member that knows of no owner and no revoke takes the grant as evidence that its site is the owner, and tries to reacquire it.
@@ -72,7 +76,7 @@ part of Ticket {
       granted := true
       vacant := true
       arm inherited
-      arm hold for 2 * config.expire + config.acquireAfter
+      arm hold for 2 * config.expire + stopTime()
       if phase == Init or phase == Follower { elect(Reacquire) }
     } else {
       writeGrant(false)

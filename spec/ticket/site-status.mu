@@ -2,7 +2,7 @@
 /// a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
 /// and `Resume`). It sends no messages. `GrantSearch`, `RegistryMoves` and the models derived from `OutageRules` include it.
 
-use ticket/messages: GrantFound, Resume, WriteTicket
+use ticket/messages: GrantFound, LongPromise, Resume, WriteTicket
 use ticket/bids: Bid
 use ticket/candidacy: Partition, PartitionIs, Restore, canRun
 use ticket/cib-writer: Shutdown, absenceBy
@@ -21,7 +21,8 @@ type StoredSettings = {
   revoking: bool,
   inUse: bool,
   lastOwned: int?,
-  granted: bool
+  granted: bool,
+  promise: LongPromise? = None
 }
 
 /// From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
@@ -74,7 +75,8 @@ machine SiteSurvey {
       revoked: settings.revoked != None,
       revoking: settings.revoking,
       validFor: validFor,
-      inUse: settings.inUse
+      inUse: settings.inUse,
+      promise: settings.promise
     )
   }
 }

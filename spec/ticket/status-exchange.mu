@@ -47,7 +47,7 @@ part of Ticket {
       None => ignore "the ticket has no owner"
       Some(one) where one == self => ignore "the lease is that of an earlier incarnation of this member"
       Some(one) => {
-        follow(one, theirs, min(config.expire, validFor), peer)
+        follow(one, theirs, min(config.expire, inOwnUnit(validFor, peer)), peer)
         if electorate is Some(_) { recallPromise() }
       }
     }

@@ -1,8 +1,8 @@
 /// The ticket protocol. It decides which of several distant clusters may run the resources that depend on a ticket. A member is a site,
 /// which can own the ticket, or an arbitrator, which only votes. Each ticket has its own instance of the machine.
 ///
-/// The machine runs one of two protocols. `Booth` is that of boothd 1.0: a follower that misses an update holds a lease that ends
-/// before the owner's, so two sites can own the ticket. `Registry` prevents that. An acknowledged heartbeat is then a promise of a full
+/// The machine runs one of two protocols. `Booth` is that of boothd 1.0, in which late messages can give the ticket two owners.
+/// `Registry`, the default of daemons, prevents that. An acknowledged heartbeat is then a promise of a full
 /// lease, the owner times its own lease from before the heartbeat, less the clock drift, and the grant in its cluster expires with that
 /// lease. Elections only choose the site that asks for a lease, so bids cannot endanger it.
 ///
@@ -18,8 +18,8 @@
 /// 4. The owner repeats the heartbeat and the update every `renewalFreq`.
 /// 5. On a revoke, a release or a registry's shutdown, the owner keeps renewing until its resources have stopped, and then gives the
 ///    ticket up.
-/// 6. If the owner is cut off instead, its lease expires. It has `acquireAfter` to stop its resources or to fence their nodes, and then
-///    the other members elect a new owner.
+/// 6. If the owner is cut off instead, its lease expires. The other members wait until it has had time to stop its resources or
+///    to fence their nodes, and then elect a new owner.
 ///
 /// Invariants of the registry, with some of the models in ticket/models that check them:
 ///
@@ -37,6 +37,7 @@
 /// - `ticket/registry-rules`: the rules in which the registry differs from booth.
 /// - `ticket/election`: grants, candidates and votes.
 /// - `ticket/lease`: the renewal and expiry of the lease.
+/// - `ticket/stop-time` and `ticket/hold`: how long the other members wait for the owner's resources.
 /// - `ticket/handover`: revokes, releases and shutdown.
 /// - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
 /// - `ticket/status-exchange`: how a member learns the current owner.
@@ -67,14 +68,18 @@ machine Ticket {
     retries: int = 10
     acquireAfter: duration = 0s
     protocol as "keeps": Protocol = Booth
-    /// For `Registry`: the rate of each clock is accurate to one part in `drift`.
-    drift: int = 100
+    /// For models of boothd itself, which takes none of the precautions of `guardsUpdates`.
+    likeBoothd: bool = false
+    /// The rate of each clock is accurate to one part in `drift`. chrony corrects an offset by slewing a clock by up to a twelfth.
+    drift: int = 12
     /// For `Registry`: heartbeat numbers wrap around at this value.
     rounds: int = 1_000_000_000
     /// For `Registry`: the minimum delay before a site asks again for a ticket whose lease was about to end.
     recheck: duration = 1s
     /// Whether the site's cluster reports the stop of the ticket's resources (`SiteReported`).
     reports: bool = false
+    /// Whether the host reports the site's need (`SiteMeasured`). No election begins before that.
+    measures: bool = false
     /// Whether the stack has `Candidacy` and `Forwarder`.
     assisted: bool = false
     /// Whether the member runs as a resource of its site's cluster; see `ticket/floating`.
@@ -90,10 +95,10 @@ machine Ticket {
   }
 
   require self in config.sites + config.arbitrators else "this node is neither a site nor an arbitrator"
-  require config.renewalFreq < config.expire else "renewal-freq must be less than expire"
-  require config.protocol == Booth or config.acquireAfter > 0s else "--registry needs acquire-after above 0"
-  require config.protocol == Registry or not config.floating else "--floating needs --registry"
   require config.drift > 2 and config.rounds > 1 else "drift must be above 2, and rounds above 1"
+  require config.renewalFreq < config.expire - 2 * config.expire div max(3, config.drift)
+    else "renewal-freq must be less than five sixths of expire"
+  require config.protocol == Registry or not config.floating else "--floating does not work with --booth-protocol"
   require keys(config.addresses) subset config.sites + config.arbitrators else "an address belongs to no member"
 
   phases Init, Follower, Candidate, Leader
@@ -117,6 +122,8 @@ machine Ticket {
     complete: bool = false
     /// For `Registry`: the longest promise that may be running. A restart assumes it, even if booth.conf now has shorter times.
     promisedFor: duration = config.expire + config.acquireAfter
+    /// The state is that of booth's protocol, so the other members may still follow that.
+    spokeBooth: bool = false
   }
   state {
     /// The latest term that had an owner, or may have had one. The next election uses a later term.
@@ -134,6 +141,8 @@ machine Ticket {
     forced: bool = false
     /// `active` dates from before the start. The computer may have rebooted since, and then no resource is left to protect.
     unverified: bool = false
+    /// The grant from before the start stays for one lease, in which this site can renew it.
+    keepsGrant: bool = false
     /// A shutdown waits for the resources to stop.
     leaving: bool = false
     /// The member has emitted `MayExit`.
@@ -183,7 +192,7 @@ machine Ticket {
   /// The end of the owner's lease, as far as this member knows.
   timer expires = config.expire
   /// For `Booth`: runs after the lease has expired. When it fires, a follower treats the ticket as lost.
-  timer lost = config.acquireAfter
+  timer lost = config.acquireAfter + (if config.likeBoothd then 0s else config.renewalFreq)
   /// The election timeout, and the interval between retransmissions.
   timer retryTimeout as "again" = config.timeout
   /// A random delay before an election, so that the sites do not all ask for votes at once.
@@ -241,9 +250,12 @@ machine Ticket {
     if granted or isBlank() and config.reports { active := true }
     unverified := waitsForStop() and active and config.assisted
     if withholdsVoteWhileActive() and active { arm hold for promisedFor }
+    keepsGrant := strict() and granted and (holding or spokeBooth)
+    spokeBooth := not strict()
     if granted and not revokesOldGrant() { arm inherited } else if active { writeGrant(false) }
     // The time of the revoke is not stored.
     if waitsAfterRevoke() and revoked { arm stopping }
+    if held is Some(it) { leader := Some(it.site) }
     if leader is Some(_) and leader != Some(self) {
       // The remainder of the owner's lease is not stored, so a full lease is assumed.
       become Follower
@@ -266,6 +278,9 @@ machine Ticket {
     revoking := false
     vacant := false
     complete := false
+    held := None
+    holding := false
+    spokeBooth := false
     promisedFor := config.expire + config.acquireAfter
   }
 
@@ -282,6 +297,10 @@ machine Ticket {
   include ticket/status-exchange
 
   include ticket/lease
+
+  include ticket/stop-time
+
+  include ticket/hold
 
   /// Sets the owner, and ends any election, request, lease and release in progress.
   routine resetForOwner(owner: Node?) {
@@ -340,10 +359,16 @@ machine Ticket {
   routine sendRequest(request: Request, recipients: set<Node>) {
     match request {
       OfHeartbeat => {
-        let valid = if promisesFullLease() then config.expire else left(expires)
-        send Heartbeat(term, validFor: valid, round: round, incarnation: ownIncarnation()) to recipients
+        let valid = if promisesFullLease() then config.expire + stopTime() else left(expires)
+        send Heartbeat(
+          term,
+          validFor: valid,
+          round: round,
+          incarnation: ownIncarnation(),
+          holds: wantedHold()
+        ) to recipients
       }
-      OfUpdate => send Update(term, validFor: left(expires)) to recipients
+      OfUpdate => send Update(term, validFor: if guardsUpdates() then config.expire else left(expires)) to recipients
       OfRevoke => send Revoke(
         term: if ordersByLastOwned() then lastOwned else term,
         drained: waitsForStop(),
@@ -377,7 +402,7 @@ machine Ticket {
     } else {
       asked := None
       // The retries are exhausted. A heartbeat or an unfinished revoke still needs its majority, so it starts again.
-      if request == OfHeartbeat {
+      if request == OfHeartbeat or guardsUpdates() and armed(pendingLease) and phase == Leader {
         sendHeartbeat()
       } else if request == OfRevoke and revoking {
         arm retryTimeout

@@ -1,8 +1,8 @@
 import type { Status } from '../runtime/control/event-log.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
-import type { MemberStatus, ShortAcquireAfter } from '../runtime/tickets/member.ts'
+import type { MemberStatus } from '../runtime/tickets/member.ts'
 import { listText } from '../runtime/tickets/members/status.ts'
-import type { TicketStatus } from '../runtime/tickets/ticket.ts'
+import type { TicketStatus } from '../runtime/tickets/status.ts'
 import { type TracesStatus, verdictText } from '../trace/rechecks.ts'
 import { viewRows } from './views-text.ts'
 
@@ -53,17 +53,6 @@ function ticketMemberRows({ ticket, members }: TicketStatus): (readonly [string,
   return lines.map(line => [`members of ${ticket}`, line])
 }
 
-const withoutWaitForAll =
-  'this member runs without --wait-for-all: if it loses its state while it is cut off, it can found a second registry'
-
-export function shortText({ acquireAfter, smallest }: ShortAcquireAfter): string {
-  const finding =
-    smallest === null
-      ? "no acquire-after is safe, because this site's CIB leaves resources active when the ticket is lost"
-      : `acquire-after is ${acquireAfter / 1000} s, but this site's CIB needs ${smallest / 1000} s to stop the resources`
-  return `${finding}. muster check booth.conf CIB shows why`
-}
-
 function memberRows({
   address,
   uptime,
@@ -71,8 +60,6 @@ function memberRows({
   tls = [],
   replication = [],
   needsRestart = [],
-  waitForAll,
-  shortAcquireAfter = [],
 }: MemberStatus): (readonly [string, string])[] {
   return [
     ['booth member', `${address} (up ${(uptime / 1000).toFixed(1)} s)`],
@@ -80,8 +67,9 @@ function memberRows({
       one => [`ticket ${one.ticket}`, `${one.granted ? '' : 'not '}granted here; owner ${printOwner(one)}`] as const,
     ),
     ...tickets.flatMap(ticketMemberRows),
-    ...shortAcquireAfter.map(one => [`lease of ${one.ticket}`, `WARNING: ${shortText(one)}`] as const),
-    ...(waitForAll === false && tickets.some(one => !one.manual) ? [['note', withoutWaitForAll] as const] : []),
+    ...tickets.flatMap(({ ticket, stopTime }) =>
+      stopTime ? [[`stop of ${ticket}`, `this site needs at most ${stopTime / 1000} s`] as const] : [],
+    ),
     ...needsRestart.map(setting => ['needs a restart', setting] as const),
     ...tls.map(one => [`member ${one.address}`, one.connected ? 'connected' : 'NOT CONNECTED: see the log'] as const),
     ...replication.map(line => ['replication', line] as const),
@@ -105,6 +93,8 @@ export function printOwner(status: TicketStatus): string {
     `${leader ?? 'nobody'}, term ${term}`,
     manual && ', manual',
     revoked && ', revoked',
+    status.heldBy && ', held: it does not fail over (muster ticket confirm, if that site is off)',
+    status.lacksHold && '; WARNING: a resource is unmanaged, and no majority has stored the hold',
     releasing && ', waiting for its resources to stop',
     otherOwners.length > 0 && `; ALSO GRANTED TO ${otherOwners.join(' and ')}`,
     bid && bid.value > 0 && `; this site bids ${bid.value}${bid.failback ? ' with fail-back' : ''}`,

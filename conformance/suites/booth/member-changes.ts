@@ -46,9 +46,7 @@ function playing(play: (scene: Scene) => Promise<void>, tls = false): Scenario['
       if (tls) certify(members, 'tls')
       const install: Scene['install'] = (some, listed) => {
         for (const one of some) registry.write(one, listed)
-        return Promise.all(
-          some.map(one => registry.start(one, ['--registry', ...(tls ? ['--tls', members.file('tls', one)] : [])])),
-        )
+        return Promise.all(some.map(one => registry.start(one, tls ? ['--tls', members.file('tls', one)] : [])))
       }
       await install(addresses, addresses)
       await registry.agreeOn(addresses)
@@ -136,8 +134,8 @@ async function tickets({ registry, members, checks, install }: Scene): Promise<v
     await registry.refuses(b, 'reload', /would be a majority by themselves. First add only one/)
     registry.write(b, addresses, `${both}expires = 3`)
     await registry.refuses(b, 'reload', /booth.conf:\d+:1: .*unknown key expires/)
-    registry.write(b, replaced, both.replace('3500ms', '0'))
-    await registry.refuses(b, 'reload', /needs acquire-after above 0/)
+    registry.write(b, replaced, both.replace('acquire-after = 3500ms', ''))
+    await registry.refuses(b, 'reload', /acquire-after must give the time to stop/)
     registry.write(b, replaced, both.replace('3500ms', '9500ms'))
     checks.matches(
       'a reload names what it cannot apply',
@@ -145,9 +143,9 @@ async function tickets({ registry, members, checks, install }: Scene): Promise<v
       /need a restart of the member: acquire-after of shop/,
     )
     await members.stop(b)
-    await registry.start(b, [])
-    await members.logs(a, /127.0.0.12 differs in acquire-after \(there: 9.5 s; here: 3.5 s\)/)
-    checks.matches('the status names the option', await registry.run(a, 'status'), /127.0.0.12 differs in --registry/)
+    await registry.start(b, ['--booth-protocol'])
+    await members.logs(a, /127.0.0.12 differs in --booth-protocol/)
+    await registry.refuses(a, 'ticket grant mail', /a member has another protocol/)
   })
 }
 
@@ -212,7 +210,9 @@ const rollingUpgrade: Scenario['play'] = async (checks, folder) => {
     const upgrade = (member: string): Promise<void> =>
       members.stop(member, 'SIGTERM').then(() => registry.start(member))
     for (const one of addresses) registry.write(one, addresses)
-    await Promise.all(addresses.map(one => registry.start(one, undefined, path.join(built, 'dist/src/cli/main.js'))))
+    await Promise.all(
+      addresses.map(one => registry.start(one, ['--registry'], path.join(built, 'dist/src/cli/main.js'))),
+    )
     await members.ask(a, { do: 'ticket-grant', ticket: 'shop' })
     await members.ownedBy(a)
     await members.keeps(a, () => upgrade(b))
@@ -237,10 +237,38 @@ const rollingUpgrade: Scenario['play'] = async (checks, folder) => {
   })
 }
 
+/** Members of the previous release run booth's protocol, its default. They move to a registry one by one, the owner last. */
+const moveToRegistry: Scenario['play'] = async (checks, folder) => {
+  const built = await builtRelease(previousCommit)
+  chmodSync(path.dirname(built), 0o755)
+  await Members.with(checks, folder, async members => {
+    const registry = new Registry(members, checks)
+    for (const one of addresses) registry.write(one, addresses)
+    await Promise.all(addresses.map(one => registry.start(one, [], path.join(built, 'dist/src/cli/main.js'))))
+    await members.ask(a, { do: 'ticket-grant', ticket: 'shop' })
+    await members.ownedBy(a)
+    await members.keeps(a, async () => {
+      await members.stop(b, 'SIGTERM')
+      const refusal = await registry.start(b).catch((error: Error) => error.message)
+      checks.matches('the state folder demands the choice', String(refusal), /Give --booth-protocol .* or --registry/)
+      await registry.start(b, ['--registry'])
+      await members.stop(arbitrator, 'SIGTERM')
+      await registry.start(arbitrator, ['--registry'])
+    })
+    await members.keeps(a, () => members.stop(a, 'SIGTERM').then(() => registry.start(a, ['--registry'])))
+    await registry.agreeOn(addresses)
+    await members.stop(b, 'SIGTERM')
+    await members.keeps(a, () => registry.start(b))
+    members.split([a])
+    await members.ownedBy(b)
+  })
+}
+
 export const memberChangeScenarios: Readonly<Record<string, Scenario>> = {
   members_change: { play: playing(procedures) },
   members_change_tls: { nightly: true, play: playing(procedures, true) },
   members_rolling_from_previous: { nightly: true, play: rollingUpgrade },
+  members_move_from_previous: { nightly: true, play: moveToRegistry },
   members_wiped_and_lost: { nightly: true, play: playing(wipedAndLost) },
   members_reload_tickets: { play: playing(tickets) },
   members_new_ca: { play: playing(newAuthority, true) },

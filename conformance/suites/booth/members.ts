@@ -94,9 +94,13 @@ export class Members {
     writeFileSync(file, [...head, `site = ${a}`, `site = ${b}`, `arbitrator = ${arbitrator}`, tickets].join('\n'))
   }
 
-  /** Resolves when the member takes requests. */
+  /** Resolves when the member takes requests. Without `--registry`, Muster speaks booth's protocol. */
   start(member: string, program: Program, ...flags: readonly string[]): Promise<void> {
-    return this.startFrom({ conf: this.conf, position: addresses.indexOf(member) + 1 }, member, program, flags)
+    const protocol = flags.includes('--registry') ? [] : ['--booth-protocol']
+    return this.startFrom({ conf: this.conf, position: addresses.indexOf(member) + 1 }, member, program, [
+      ...protocol,
+      ...flags,
+    ])
   }
 
   async startFrom(
@@ -109,7 +113,16 @@ export class Members {
     const muster = daemonArgs('node', conf, position, this.file(member, 'state'))
     const words = {
       boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', conf, '-l', this.file(member, 'lock')],
-      muster: [process.execPath, '--require', this.file('clock.cjs'), main, ...muster, ...flags],
+      muster: [
+        process.execPath,
+        '--require',
+        this.file('clock.cjs'),
+        main,
+        ...muster,
+        '--ticket-command',
+        'crm_ticket',
+        ...flags,
+      ],
     }
     this.#ran[program].add(member)
     const child = this.spawn(member, [...unprivileged, ...words[program]])

@@ -6,7 +6,7 @@ import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { recheckSites } from '../../lab/hosts/recheck.ts'
 import { assertRechecked } from '../../lab/recheck.ts'
-import { cibOf, witness } from '../services/cib.ts'
+import { briefOperations, cibOf, witness } from '../services/cib.ts'
 import { buildShim } from './fixtures.ts'
 import type { Checks, Scenario } from './scenario.ts'
 
@@ -15,7 +15,7 @@ const conf = '/var/lib/booth.conf'
 const cib = cibOf(0, {
   devices: [],
   options: { 'stonith-enabled': false },
-  resources: [witness('shop'), witness('other')],
+  resources: [witness('shop', briefOperations()), witness('other', briefOperations())],
   constraints: ['<rsc_ticket id="t" rsc="shop" ticket="shop" loss-policy="stop"/>'],
 })
 
@@ -23,7 +23,7 @@ const cib = cibOf(0, {
 async function replaceOwner(lab: Lab, checks: Checks): Promise<void> {
   const [a, b, arbitrator] = lab.hosts as [Host, Host, Host]
   const members = lab.hosts.map(({ id }) => `${id === arbitrator.id ? 'arbitrator' : 'site'} = ${addressOf(id)}`)
-  const times = ['expire = 30', 'renewal-freq = 5', 'timeout = 1', 'retries = 3', 'acquire-after = 15']
+  const times = ['expire = 30', 'renewal-freq = 5', 'timeout = 1', 'retries = 3', 'acquire-after = 25']
   const text = lab.write('booth.conf', [...members, 'ticket = "shop"', ...times, ''].join('\n'))
   lab.write('cib.xml', cib)
   buildShim(path.join(lab.folder, 'shim.so'))
@@ -62,7 +62,17 @@ async function replaceOwner(lab: Lab, checks: Checks): Promise<void> {
 
   await a.signal('boothd', 'TERM')
   await checks.until('boothd has exited', () => !a.runs('boothd'))
-  await a.daemon('member', ...cli, 'node', '--config', conf, '--state', '/var/lib/member')
+  await a.daemon(
+    'member',
+    ...cli,
+    'node',
+    '--config',
+    conf,
+    '--state',
+    '/var/lib/member',
+    '--booth-protocol',
+    '--plaintext',
+  )
   const expires = async (): Promise<number> => Number((await a.run('crm_ticket', '-t', 'shop', '-G', 'expires')).output)
   const inherited = await expires()
   await checks.until('Muster renews for a whole lease', async () => (await expires()) > inherited + 35)

@@ -34,7 +34,7 @@ export class Registry {
   }
 
   /** `main` is the program of another release. */
-  start(member: string, flags: readonly string[] = ['--registry'], main?: string): Promise<void> {
+  start(member: string, flags: readonly string[] = [], main?: string): Promise<void> {
     const position = (this.#listed.get(member) ?? []).indexOf(member) + 1
     const conf = this.#members.file(member, 'booth.conf')
     return this.#members.startFrom({ conf, position, ...(main && { main }) }, member, 'muster', flags)

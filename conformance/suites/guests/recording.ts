@@ -5,7 +5,7 @@ import { address, cib, configure, expectFenced, journalOf, primitive, type Scena
 
 const password = 'correct-horse-battery'
 const power = primitive('power', 'stonith:fence_guest', { pcmk_host_list: 'g1 g2', password }, [])
-const boothConf = 'site = 10.78.0.1\nsite = 10.78.0.2\narbitrator = 10.78.0.9\nticket = shop\n'
+const boothConf = 'site = 10.78.0.1\nsite = 10.78.0.2\narbitrator = 10.78.0.9\nticket = shop\nacquire-after = 60\n'
 const memberStatus = 'muster status --state /var/lib/muster-ticket'
 const recheck = 'systemctl start muster-recheck'
 const pidOfNode = 'systemctl show --value -p MainPID muster'
@@ -17,7 +17,7 @@ async function run(lab: Guests): Promise<string> {
   await lab.write('/root/.ssh/config', 'StrictHostKeyChecking no\n', [1])
   await lab.write(
     '/etc/default/muster',
-    'MUSTER_OPTIONS="--metrics 9664"\nMUSTER_TICKET_OPTIONS="--ticket-command true"\n',
+    'MUSTER_OPTIONS="--metrics 9664"\nMUSTER_TICKET_OPTIONS="--ticket-command true --plaintext"\n',
   )
   await lab.write('/etc/booth/booth.conf', boothConf)
   await configure(lab, cib([power, address], ['<rsc_location id="prefer" rsc="address" node="g2" score="50"/>']))

@@ -119,8 +119,9 @@ async function refused(lab: Guests): Promise<undefined> {
   await lab.prints(1, scheduling, /^TS +-7$/)
   await lab.prints(1, 'cat /run/lab-agent.cheap', /^policy 0 nice 0 oom 0$/)
 
-  const members = 'site=10.78.0.2\nsite=10.78.0.3\narbitrator=10.78.0.1\nticket=shop\n'
+  const members = 'authfile=/etc/booth/authkey\nsite=10.78.0.2\nsite=10.78.0.3\narbitrator=10.78.0.1\nticket=shop\n'
   await lab.write('/etc/booth/booth.conf', members)
+  await lab.on(1, 'umask 077; head -c 48 /dev/urandom | base64 >/etc/booth/authkey')
   await lab.on(1, 'systemctl start muster-ticket')
   await lab.prints(1, scheduling.replace('muster', 'muster-ticket'), /^RR/)
 }

@@ -86,11 +86,11 @@ export const defaults: readonly Scenario[] = [
       const constraints = ['<rsc_ticket id="needs" rsc="db" ticket="shop" loss-policy="stop"/>']
       await c.up({ ...withWitness({ resources: [] }, 'db', 1), constraints })
       const members = `site = ${addressOf(1)}\nsite = ${addressOf(2)}\narbitrator = ${addressOf(3)}`
-      const conf = c.lab.write('booth/booth.conf', `transport = UDP\nport = 9929\n${members}\nticket = shop\n`)
+      const conf = c.lab.write('booth/booth.conf', `authfile = /var/lib/booth.key\ntransport = UDP\nport = 9929\n${members}\nticket = shop\n`)
       for (const host of [c.first, c.last])
         await host.shell(`mount --bind ${path.dirname(conf)} /etc/booth
           cp '${units[1]}' /etc/systemd/system
-          echo 'MUSTER_TICKET_OPTIONS="--site-state /var/lib/muster"' >>/etc/default/muster
+          (umask 077; echo the key of the members >/var/lib/booth.key)
           systemctl start muster-ticket`)
       await prints(c, c.first, 'muster ticket grant shop --immediate; muster ticket list', /shop: 10\.77\.0\.1/)
       await c.active('db', c.first)

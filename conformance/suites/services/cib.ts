@@ -82,6 +82,11 @@ export const roleMonitors: readonly Pairs[] = [
   { ...monitor, role: 'Unpromoted' },
 ]
 
+/** Another site waits for the sum of a ticket's timeouts, so its resources have short ones. */
+export function briefOperations(timeout = '8s'): readonly Pairs[] {
+  return [{ ...monitor, timeout: '8s' }, ...['start', 'stop'].map(name => ({ name, timeout }))]
+}
+
 export function witness(id: string, operations: readonly Pairs[] = [monitor]): string {
   return primitive(id, 'ocf:lab:Witness', {}, operations)
 }

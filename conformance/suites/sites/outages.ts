@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Host } from '../../lab/hosts/host.ts'
 import { ownPrograms } from '../agents/shell.ts'
 import type { Scenario } from './scenario.ts'
-import { floatingAddress, floatingExpire, type Sites, takeover } from './sites.ts'
+import { floatingAddress, floatingExpire, overLease, type Sites, takeover } from './sites.ts'
 
 async function maintenance(sites: Sites, value: 'on' | 'off', host: Host = sites.a): Promise<void> {
   const command = sites.runsFirstRelease(host) ? ['resources', '--maintenance'] : ['maintenance']
@@ -11,20 +11,42 @@ async function maintenance(sites: Sites, value: 'on' | 'off', host: Host = sites
   await sites.until(`maintenance is ${value}`, async () => (await change()).ok)
 }
 
-/** The owner's member gets SIGTERM while its node is down in maintenance mode. */
+/** The owner is cut off in maintenance mode, and loses its power. Only the operator's word moves the ticket. */
+async function maintenanceHolds(sites: Sites): Promise<void> {
+  const { a, b } = sites
+  await maintenance(sites, 'on')
+  await sites.stays(takeover, async () => sites.cut())
+  sites.expect('the owner keeps its grant', (await sites.status(a))?.committed === true)
+  sites.expect('the other site knows of the hold', Boolean((await sites.status(b))?.heldBy))
+  await a.powerOff()
+  await sites.succeeds(b, 'confirm')
+  await sites.runsAt([b])
+}
+
+/** Without a majority, the owner can neither begin maintenance nor lengthen a stop. */
+async function changesWithoutMajority(sites: Sites): Promise<void> {
+  sites.cut()
+  for (const line of ['maintenance on', 'resource meta shop is-managed=false', 'property set transition-delay=1h']) {
+    const { ok, output } = await sites.a.run(...sites.cli, ...line.split(' '))
+    sites.expect(`${line} is refused: ${output}`, !ok && /no majority of the members/.test(output))
+  }
+  await sites.runsAt([sites.b])
+}
+
+/** The owner's node and member are stopped in maintenance mode. */
 async function shutdownInMaintenance(sites: Sites): Promise<void> {
   const { a } = sites
   await maintenance(sites, 'on')
-  await sites.stays(takeover, async () => {
+  await sites.stays(overLease, async () => {
     await sites.stop(a, 'muster')
-    await a.signal('member', 'TERM')
+    await sites.stop(a, 'member')
+    await sites.stays(takeover)
+    await sites.stackOf(a).start(a)
+    await sites.startMember(a)
+    await sites.until('the cluster has the ticket again', async () => (await sites.status(a))?.committed)
+    await maintenance(sites, 'off')
   })
-  sites.expect(
-    'the member says why it stays',
-    a.runs('member') && /left resources/.test((await sites.status(a))?.nodeDown ?? ''),
-  )
-  await sites.stackOf(a).start(a)
-  await maintenance(sites, 'off')
+  await a.powerOff()
   await sites.runsAt([sites.b])
 }
 
@@ -111,6 +133,8 @@ async function memberByPcs(sites: Sites): Promise<void> {
 
 /** Sites whose member is there while their cluster is not, and the reverse. */
 export const outageScenarios: Readonly<Record<string, Scenario>> = {
+  maintenance_holds: { play: maintenanceHolds },
+  changes_without_majority: { play: changesWithoutMajority, longLease: true },
   shutdown_in_maintenance: { play: shutdownInMaintenance },
   floating_in_maintenance: { play: floatingInMaintenance, floating: true, nodes: 2, fencing: false },
   upgrade_steps: { play: upgradeSteps },

@@ -2,26 +2,26 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { Scenario } from './scenario.ts'
-import { floatingAddress, floatingExpire, memberState, type Sites, takeover } from './sites.ts'
+import { floatingAddress, floatingExpire, memberState, overLease, type Sites, takeover } from './sites.ts'
 
 /** A bid of 0 outlasts a stop that is longer than a lease; then fail-back by command and by itself. */
 async function bids(sites: Sites): Promise<void> {
   const { a, b, arbitrator } = sites
   await sites.succeeds(b, 'bid', '50')
-  sites.inject('shop-stop', `sleep ${takeover}`)
+  sites.inject('shop-stop', `sleep ${overLease}`)
   await sites.succeeds(a, 'bid', '0')
   await sites.runsAt([b])
   sites.inject('shop-stop', '')
   sites.expect('a release needs a bidder', /no other site/.test((await sites.ticket(b, 'release')).output))
   await sites.succeeds(a, 'bid', '100')
-  await sites.stays(takeover / 2)
+  await sites.stays(overLease / 2)
   await sites.succeeds(arbitrator, 'release')
   await sites.runsAt(sites.first)
   await sites.succeeds(b, 'bid', '200', '--failback')
   await sites.runsAt([b])
   await sites.succeeds(a, 'revoke')
   sites.expect('nothing runs after the revoke', sites.lab.active('shop').length === 0)
-  await sites.stays(takeover / 2)
+  await sites.stays(overLease / 2)
   sites.expect('no node is fenced', sites.lab.power.requests.length === 0)
 }
 
@@ -179,7 +179,7 @@ const floating = { nodes: 3, floating: true, lossPolicy: 'fence' } as const
 const firstSeed = 1 + 20 * (Number(process.env.MUSTER_SEED ?? 1) - 1)
 
 export const registryScenarios: Readonly<Record<string, Scenario>> = {
-  bids: { play: bids },
+  bids: { play: bids, timeout: '30s' },
   restarts_while_releasing: { play: restartsWhileReleasing },
   manual_wiped: { play: manualWiped, manual: true },
   member_moves: { play: memberMoves, ...floating },
@@ -193,7 +193,7 @@ export const registryScenarios: Readonly<Record<string, Scenario>> = {
       tickets: { verdict: 'undetermined', cause: /appears twice/, because: 'both halves run the same member' },
     },
   },
-  pacemaker_bids: { play: bids, stack: 'pacemaker' },
+  pacemaker_bids: { play: bids, stack: 'pacemaker', timeout: '30s' },
   pacemaker_member_moves: { play: memberMoves, stack: 'pacemaker', ...floating },
   ...Object.fromEntries(
     Array.from({ length: 20 }, (_, i) => [`random_${firstSeed + i}`, { play: randomFaults(firstSeed + i) }]),

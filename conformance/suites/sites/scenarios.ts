@@ -6,9 +6,9 @@ import { documented } from './page.ts'
 import { registryScenarios } from './registry.ts'
 import { rollingUpgrades } from './rolling-upgrade.ts'
 import type { Scenario } from './scenario.ts'
-import { memberState, type Sites, takeover } from './sites.ts'
+import { memberState, overLease, type Sites, takeover } from './sites.ts'
 
-const slow = `sleep ${takeover}`
+const slow = `sleep ${overLease}`
 
 async function shutdown(sites: Sites): Promise<void> {
   sites.inject('shop-stop', slow)
@@ -54,7 +54,7 @@ async function reboot(sites: Sites): Promise<void> {
 /** Asks for a revoke that cannot complete, and for a grant at the other site. */
 async function blockedRevoke(sites: Sites, repair: () => Promise<unknown>): Promise<void> {
   const revoked = sites.ticket(sites.a, 'revoke')
-  sites.expect('the revoke waits', (await Promise.race([revoked, sleep(takeover * 1000)])) === undefined)
+  sites.expect('the revoke waits', (await Promise.race([revoked, sleep(overLease * 1000)])) === undefined)
   sites.expect('the other site is refused', !(await sites.ticket(sites.b, 'grant', '--immediate')).ok)
   await repair()
   sites.expect('the revoke succeeds', (await revoked).ok)
@@ -91,7 +91,7 @@ async function siteShutsDown(sites: Sites): Promise<void> {
 }
 
 async function cutWhileBusy(sites: Sites): Promise<void> {
-  sites.inject('other-start', `echo yes >/var/log/starting; sleep ${2 * takeover}`)
+  sites.inject('other-start', `echo yes >/var/log/starting; sleep ${takeover + 10}`)
   await sites.a.shell('rm /run/witness/other')
   await sites.until('an unrelated resource starts', () => sites.a.log('starting'))
   sites.cut()
@@ -125,10 +125,14 @@ async function othersWiped(sites: Sites): Promise<void> {
   await wipe(sites, sites.arbitrator)
   await wipe(sites, sites.b)
   await sites.ticket(sites.b, 'grant')
+  await sleep(takeover * 1000)
+  sites.expect('members without state wait for the silent site', sites.lab.active('shop').length === 0)
+  await sites.ticket(sites.b, 'grant', '--immediate')
   await sites.runsAt([sites.b])
 }
 
-const fenced = { nodes: 3, lossPolicy: 'fence' } as const
+const slowly = { timeout: '30s' } as const
+const fenced = { nodes: 3, lossPolicy: 'fence', ...slowly } as const
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
   documented,
@@ -136,8 +140,8 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...registryScenarios,
   ...outageScenarios,
   ...rollingUpgrades,
-  shutdown: { play: shutdown },
-  revoke: { play: revoke },
+  shutdown: { play: shutdown, ...slowly },
+  revoke: { play: revoke, ...slowly },
   revoke_unfenced: { play: revoke, ...fenced },
   kill: { play: kill, nodes: 3 },
   pause: { play: pause },
@@ -151,12 +155,12 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   cut_and_fenced: { play: cutAndFenced, ...fenced },
   owner_wiped: { play: ownerWiped },
   others_wiped: { play: othersWiped },
-  pacemaker_shutdown: { play: shutdown, stack: 'pacemaker' },
-  pacemaker_revoke_unfenced: { play: revoke, stack: 'pacemaker', ...fenced },
+  pacemaker_shutdown: { play: shutdown, stack: 'pacemaker', ...slowly },
+  pacemaker_revoke_unfenced: { play: revoke, stack: 'pacemaker', floating: true, ...fenced },
   pacemaker_kill: { play: kill, stack: 'pacemaker' },
   pacemaker_pause: { play: pause, stack: 'pacemaker' },
   pacemaker_reboot: { play: reboot, stack: 'pacemaker' },
   pacemaker_stop_fails: { play: stopFails, stack: 'pacemaker' },
-  pacemaker_cut_and_fenced: { play: cutAndFenced, stack: 'pacemaker', ...fenced },
+  pacemaker_cut_and_fenced: { play: cutAndFenced, stack: 'pacemaker', floating: true, ...fenced },
   pacemaker_owner_wiped: { play: ownerWiped, stack: 'pacemaker' },
 }

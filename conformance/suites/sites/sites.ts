@@ -3,7 +3,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../src/launch/until.ts'
 import { ask } from '../../../src/runtime/control/control.ts'
-import type { TicketStatus } from '../../../src/runtime/tickets/ticket.ts'
+import type { TicketStatus } from '../../../src/runtime/tickets/status.ts'
 import { addressOf } from '../../lab/bridge.ts'
 import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
@@ -12,7 +12,7 @@ import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { builtRelease, firstCommits } from '../installed/releases.ts'
-import { cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
+import { briefOperations, cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
 
 /** The layout of the first site. The second site is one Muster node. */
 export interface Layout {
@@ -25,6 +25,8 @@ export interface Layout {
   readonly memberByHand?: boolean
   readonly fencing?: boolean
   readonly manual?: boolean
+  /** The timeout of the start and stop of `shop`, if they are slow on purpose. */
+  readonly timeout?: string
   /** The lease outlasts the restart of a daemon on a busy machine. */
   readonly longLease?: boolean
   /** The commit of the release that each host runs until it is upgraded. */
@@ -34,12 +36,16 @@ export interface Layout {
 }
 
 export const memberState = '/var/lib/muster-ticket'
-const [expire, acquireAfter] = [8, 6]
+const expire = 8
+/** What a site of one node needs with the timeouts of `briefOperations`. */
+const stopSeconds = 22
 /** The lease of a floating member in seconds, which has to outlast the fencing of the member's node. */
 export const floatingExpire = 45
 export const floatingAddress: string = addressOf(110)
 /** Seconds after which the other site has taken over a ticket that is not renewed. */
-export const takeover: number = expire + acquireAfter + 3
+export const takeover: number = expire + stopSeconds + 3
+/** Seconds that outlast a lease. */
+export const overLease: number = 2 * expire
 
 /** Two sites and an arbitrator on hosts of a lab. `shop` depends on the ticket of that name, and `other` on none. */
 export class Sites {
@@ -79,9 +85,12 @@ export class Sites {
       'timeout = 500ms',
       'retries = 3',
       ...(layout.manual ? ['mode = manual'] : []),
-      `acquire-after = ${acquireAfter}`,
+      ...(layout.earlier ? [`acquire-after = ${stopSeconds}`] : []),
     ]
-    this.lab.write('booth.conf', [...members, 'ticket = "shop"', ...times, ''].join('\n'))
+    this.lab.write(
+      'booth.conf',
+      ['authfile = /var/lib/booth.key', ...members, 'ticket = "shop"', ...times, ''].join('\n'),
+    )
   }
 
   get memberAgent(): string {
@@ -147,6 +156,7 @@ export class Sites {
     await host.boot()
     const site = this.first.includes(host) ? this.first : [host]
     this.lab.write('cib.xml', '')
+    await host.shell('umask 077; echo the key of the members >/var/lib/booth.key')
     await host.shell(
       `mount --bind "$1" /etc/corosync/corosync.conf; mount --bind "$2" ${firstCib}`,
       this.lab.write(`${host.name}.conf`, corosyncConf(site)),
@@ -159,8 +169,8 @@ export class Sites {
 
   async startMember(host: Host): Promise<void> {
     const flag = this.runsFirstRelease(host) ? '--cib' : '--site-state'
-    const cib = this.stackOf(host) === pacemaker ? [] : [flag, '/var/lib/muster']
-    const options = ['--config', '/run/lab/booth.conf', '--registry', '--state', memberState, ...cib]
+    const ofEarlier = this.#outdated.has(host) ? ['--registry', flag, '/var/lib/muster'] : []
+    const options = ['--config', '/run/lab/booth.conf', '--state', memberState, ...ofEarlier]
     await this.awaitMember(host, ...this.cliOf(host), 'node', ...options)
   }
 
@@ -235,7 +245,7 @@ export class Sites {
   }
 
   async until(what: string, holds: () => unknown): Promise<void> {
-    if (!(await until(holds, 120_000, 200))) throw new Error(`timed out waiting until ${what}`)
+    if (!(await until(holds, 240_000, 200))) throw new Error(`timed out waiting until ${what}`)
     this.expect(what, true)
   }
 
@@ -266,9 +276,13 @@ function siteCib(site: readonly Host[], layout: Layout): string {
     constraints: floating
       ? places.map(([node, score]) => `<rsc_location id="on-${node}" rsc="ticket" node="${node}" score="${score}"/>`)
       : [],
-    resources: [witness('shop', operations), witness('other', operations), ...(floating ? [member] : [])],
+    resources: [
+      witness('shop', briefOperations(layout.timeout)),
+      witness('other', layout.stack === 'pacemaker' ? briefOperations() : operations),
+      ...(floating ? [member] : []),
+    ],
     devices: [power(0, { pcmk_host_list: site.map(one => one.name).join(' ') })],
-    options: { 'stonith-enabled': fencing },
+    options: { 'stonith-enabled': fencing, 'stonith-timeout': '20s' },
     prefers: { shop: site.at(-1)?.id ?? 1 },
   }).replace('</constraints>', `<rsc_ticket id="t" rsc="shop" ticket="shop" loss-policy="${lossPolicy}"/>$&`)
 }

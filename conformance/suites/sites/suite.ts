@@ -13,7 +13,16 @@ import { Sites } from './sites.ts'
 
 const suite = 'sites'
 /** The scenarios that run without MUSTER_NIGHTLY or MUSTER_SCENARIOS. */
-const defaultScenarios = ['member_moves', 'documented', 'shutdown', 'pause', 'reboot', 'node_dies', 'cut_while_busy']
+const defaultScenarios = [
+  'member_moves',
+  'documented',
+  'shutdown',
+  'pause',
+  'reboot',
+  'node_dies',
+  'cut_while_busy',
+  'maintenance_holds',
+]
 
 interface Outcome {
   readonly name: string
@@ -32,7 +41,7 @@ export async function sites(): Promise<SuiteResult> {
   const outcomes: Outcome[] = []
   const queue = names.values()
   await Promise.all(
-    names.slice(0, Number(MUSTER_LABS) || 6).map(async (_, i) => {
+    names.slice(0, Number(MUSTER_LABS) || 8).map(async (_, i) => {
       // The starts are staggered, because booting is expensive.
       await sleep(i * 3000)
       for (const name of queue) outcomes.push(await play(name, folder))

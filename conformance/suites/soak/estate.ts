@@ -101,7 +101,7 @@ export class Estate extends Cluster {
     const sites = [first, backup].map(one => `site = ${addressOf(one.id)}\n`).join('')
     const ticket = 'ticket = "shop"\nexpire = 24\nrenewal-freq = 6\ntimeout = 1\nretries = 3\nacquire-after = 10\n'
     const conf = lab.write('booth.conf', `${sites}arbitrator = ${addressOf(arbitrator.id)}\n${ticket}`)
-    const member = [...cli, 'node', '--config', conf, '--registry', '--state', memberState, '--site-state', nodeState]
+    const member = [...cli, 'node', '--config', conf, '--plaintext', '--state', memberState]
     for (const host of this.members) await host.daemon('member', ...member)
     const grant = [...cli, 'ticket', 'grant', 'shop', '--state', memberState]
     await this.until('the ticket is granted', async () => (await first.run(...grant)).ok)

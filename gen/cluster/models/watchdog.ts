@@ -229,7 +229,7 @@ export interface WatchdogPeersConfig {
   /** The number of votes that quorum needs. */
   readonly quorum: number
   readonly timeout: number
-  /** The drift of each clock, in percent. */
+  /** The drift of each clock, as one part in this number. */
   readonly drift: number
 }
 
@@ -326,7 +326,7 @@ function onDeliverMessage(x: WatchdogPeersWork, { payload, from: from2 }: Delive
         kind: 'AwaitsReset',
         ring,
         node,
-        time: div(int(time * int(100 - config.drift, '102:63'), '102:55'), int(100 + config.drift, '102:88'), '102:55'),
+        time: div(int(time * int(config.drift - 1, '102:63'), '102:55'), int(config.drift + 1, '102:86'), '102:55'),
       }),
       from: from2,
     }))
@@ -415,7 +415,7 @@ const settingsOfWatchdogPeers: Settings<WatchdogPeersConfig> = {
   defaults: {
     quorum: () => 2,
     timeout: () => -1,
-    drift: () => 4,
+    drift: () => 12,
   },
   requires: [],
 }

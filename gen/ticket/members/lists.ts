@@ -37,7 +37,8 @@ export type SeatRole = 'Owning' | 'Joining' | 'Voting'
 export type Seat = Rec & { readonly address: string; readonly role: SeatRole }
 
 /**
- * What safety depends on in a member's booth.conf and options. `tickets` is a checksum of the tickets' names, and with `fractions`
+ * What safety depends on in a member's booth.conf and options. A statement has the site's time to stop as its `acquireAfter`.
+ * `tickets` is a checksum of the tickets' names, and with `fractions`
  * the wire has milliseconds instead of seconds.
  */
 export type MemberSettings = Rec & {
@@ -62,27 +63,19 @@ export type Agreement = Rec & {
 }
 
 /**
- * What a member says about itself. `stored`: its agreement would outlast it. `settled`: it has no lease from the majority of an earlier
- * list, and no promise to a former owner. `ownedTerm`: it has a lease in this term.
+ * What a member says about itself. `steady`: its agreement would outlast it, and its site needs no hold. `settled`: it has no lease
+ * from the majority of an earlier list, and no promise to a former owner. `ownedTerm`: it has a lease in this term.
  */
 export type Statement = Rec & {
   readonly settings: MemberSettings
   readonly agreement: Agreement
-  readonly stored: boolean
+  /** steady */ readonly stored: boolean
   readonly settled: boolean
   readonly ownedTerm: number | null
 }
 
 /** `AgreedMembers`: the two have stored lists of which neither follows from the other. */
-export type Setting =
-  | 'Members'
-  | 'AgreedMembers'
-  | 'TicketNames'
-  | 'RegistryMode'
-  | 'TicketMode'
-  | 'Expire'
-  | 'AcquireAfter'
-  | 'TimeUnit'
+export type Setting = 'Members' | 'AgreedMembers' | 'TicketNames' | 'RegistryMode' | 'TicketMode' | 'Expire'
 
 /**
  * Why a reload is refused. `NewMajority`: the new members could elect an owner without ever hearing of the present one.
@@ -150,7 +143,7 @@ export const StatementShape: RecordShape = {
   fields: [
     { name: 'settings', shape: MemberSettingsShape },
     { name: 'agreement', shape: AgreementShape },
-    { name: 'stored', shape: { kind: 'bool' } },
+    { name: 'stored', source: 'steady', shape: { kind: 'bool' } },
     { name: 'settled', shape: { kind: 'bool' } },
     { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
@@ -166,8 +159,6 @@ export const SettingShape: EnumShape = {
     { name: 'RegistryMode', fields: [] },
     { name: 'TicketMode', fields: [] },
     { name: 'Expire', fields: [] },
-    { name: 'AcquireAfter', fields: [] },
-    { name: 'TimeUnit', fields: [] },
   ],
 }
 
@@ -290,8 +281,6 @@ export function differences(own: Statement, theirs: Statement, peer: NodeId): So
       ['RegistryMode', a.registry !== b.registry],
       ['TicketMode', a.manual !== b.manual],
       ['Expire', leased && a.expire !== b.expire],
-      ['AcquireAfter', leased && a.acquireAfter !== b.acquireAfter],
-      ['TimeUnit', leased && a.fractions !== b.fractions],
     ],
   )
   return setOf<Setting>(
@@ -311,7 +300,7 @@ export function whyUnsafe(
   return same(wanted, own.settings.members)
     ? null
     : size(retired) !== 0
-        ? RetiresOwner$({ kind: 'RetiresOwner', site: min(retired, '122:50') })
+        ? RetiresOwner$({ kind: 'RetiresOwner', site: min(retired, '127:50') })
         : own.agreement.version !== noVersion && 2 * size(added) > size(wanted)
             ? NewMajority$({ kind: 'NewMajority', added })
             : !own.settings.registry && !own.settings.manual && size(changed) > 1

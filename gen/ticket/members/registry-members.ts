@@ -106,6 +106,8 @@ import {
   ElectedShape,
   type Heartbeat,
   HeartbeatShape,
+  type ModesCompared,
+  ModesComparedShape,
   type MyIndex,
   MyIndexShape,
 } from '../../ticket/messages.ts'
@@ -125,8 +127,8 @@ import {
  *
  * A step also needs fresh answers from a majority of the list that it creates, so that it never ends a working majority.
  *
- * New members found a registry only if nothing shows that one exists. A member of an existing one answers them with `Unlisted`. If
- * they cannot reach any, only `waitsForAll` keeps them from it.
+ * New members found a registry only if nothing shows that one exists. A member of an existing one answers them with `Unlisted`. They
+ * may reach none, so a member without state counts only when all sites have answered it, however long that takes.
  *
  * Each member sends its whole `Statement` whenever that changes, and repeats it. A statement stays true of the past, so late and lost
  * ones do no harm. In booth's protocol, and for manual tickets, members only compare their settings.
@@ -153,8 +155,9 @@ const MembersForced$ = maker<MembersForced>('kind', 'missing', 'wasDue')
 const ElectorateChanged$ = maker<ElectorateChanged>('kind', 'electorate')
 const Unlisted$ = maker<Unlisted>('kind')
 const CheckLease$ = maker<CheckLease>('kind')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'stopTime', 'mayLinger')
 const ContactsChanged$ = maker<ContactsChanged>('kind', 'addresses')
+const ModesCompared$ = maker<ModesCompared>('kind', 'differ')
 const MemberStatement$ = maker<MemberStatement>('kind', 'statement', 'challenge', 'echo', 'asks')
 const AskStatement$ = maker<AskStatement>('kind')
 const Ballot$ = maker<Ballot>('number', 'members')
@@ -170,7 +173,16 @@ const Electorate$ = maker<Electorate>(
   'unheard',
   'contradicted',
 )
-const KnownPeer$ = maker<KnownPeer>('incarnation', 'hasList', 'expire', 'acquireAfter', 'hasOtherUnit', 'ownedTerm')
+const KnownPeer$ = maker<KnownPeer>(
+  'incarnation',
+  'hasList',
+  'expire',
+  'acquireAfter',
+  'hasOtherUnit',
+  'ownedTerm',
+  'hasFractions',
+  'steady',
+)
 const Challenge$ = maker<Challenge>('incarnation', 'count')
 
 export interface RegistryMembersConfig {
@@ -179,8 +191,6 @@ export interface RegistryMembersConfig {
   readonly idleInterval: number
   /** Whether the member floats, and keeps its agreement in its site's cluster. */
   readonly storesInCluster: boolean
-  /** `--wait-for-all`: a site without state waits until all sites have answered it, however long that takes. */
-  readonly waitsForAll: boolean
   /**
    * Without the roll call, a member that has answered once counts for good. That only allows more steps, and needs far fewer states.
    */
@@ -203,6 +213,7 @@ export interface RegistryMembersState {
   readonly stated: Statement | null
   readonly published: Electorate | null
   readonly contacts: SortedMap<NodeId, string>
+  readonly modesDiffered: boolean
   /** The incarnations of this member, and of the peers that have a session. */
   readonly ownProcess: number
   readonly processes: SortedMap<NodeId, number>
@@ -255,6 +266,7 @@ function fresh({ config }: RegistryMembersGiven): RegistryMembersState {
     stated: null,
     published: null,
     contacts: emptyMap<NodeId, string>(),
+    modesDiffered: false,
     ownProcess: 0,
     processes: emptyMap<NodeId, number>(),
     statements: emptyMap<NodeId, Statement>(),
@@ -284,6 +296,7 @@ function copy(state: RegistryMembersState): Open<RegistryMembersState> {
     stated: state.stated,
     published: state.published,
     contacts: state.contacts,
+    modesDiffered: state.modesDiffered,
     ownProcess: state.ownProcess,
     processes: state.processes,
     statements: state.statements,
@@ -326,18 +339,18 @@ function onMemberStarted(
   { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
 ): void {
   const { config, state } = x
-  state.settings = x.wrote(48, given2)
-  state.ownProcess = x.wrote(49, incarnation)
-  state.agreement = x.wrote(50, restored ?? state.agreement)
-  if (x.asked(51, config.storesInCluster)) {
-    state.inCluster = x.wrote(52, restored)
+  state.settings = x.wrote(50, given2)
+  state.ownProcess = x.wrote(51, incarnation)
+  state.agreement = x.wrote(52, restored ?? state.agreement)
+  if (x.asked(53, config.storesInCluster)) {
+    state.inCluster = x.wrote(54, restored)
   }
-  if (x.asked(53, wasInUse)) {
+  if (x.asked(55, wasInUse)) {
     found(x, firstVersion, state.settings.members)
   }
-  state.hasInherited = x.wrote(54, config.storesInCluster && state.agreement.version >= firstVersion)
+  state.hasInherited = x.wrote(56, config.storesInCluster && state.agreement.version >= firstVersion)
   if (sibling !== null) {
-    if (x.asked(55, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
+    if (x.asked(57, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
       adopt(x, tentativeVersion, sibling)
     }
     found(x, tentativeVersion, sibling)
@@ -347,25 +360,25 @@ function onMemberStarted(
 
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
-  if (x.asked(56, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
-    state.wasEdited = x.wrote(57, true)
+  if (x.asked(58, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
+    state.wasEdited = x.wrote(59, true)
   }
-  state.settings = x.wrote(58, given2)
-  state.mayPropose = x.wrote(59, true)
+  state.settings = x.wrote(60, given2)
+  state.mayPropose = x.wrote(61, true)
   review(x)
 }
 
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
-  state.inCluster = x.wrote(60, stored)
+  state.inCluster = x.wrote(62, stored)
   review(x)
 }
 
 function onCandidacyChanged(x: RegistryMembersWork, { principal }: CandidacyChanged): void {
   const { state } = x
-  if (!x.asked(61, principal !== state.actsForSite)) return x.refuse(61) // nothing has changed
-  state.actsForSite = x.wrote(62, principal)
-  state.polled = x.wrote(63, keysOf(state.contacts))
+  if (!x.asked(63, principal !== state.actsForSite)) return x.refuse(63) // nothing has changed
+  state.actsForSite = x.wrote(64, principal)
+  state.polled = x.wrote(65, keysOf(state.contacts))
   review(x)
 }
 
@@ -382,7 +395,7 @@ function onForceMembers(x: RegistryMembersWork): void {
   const isDue = agreesOnList(state.settings) &&
     (!same(state.agreement.members, state.settings.members) ||
       state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
-  if (x.asked(64, isDue && size(missing) === 0)) {
+  if (x.asked(66, isDue && size(missing) === 0)) {
     adopt(
       x,
       int(
@@ -391,10 +404,10 @@ function onForceMembers(x: RegistryMembersWork): void {
             List.of<number>(state.agreement.version),
             new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
           ),
-          '126:13',
+          '125:13',
         ) +
           2,
-        '126:13',
+        '125:13',
       ),
       state.settings.members,
     )
@@ -406,23 +419,23 @@ function onForceMembers(x: RegistryMembersWork): void {
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
-  if (x.asked(65, isAgreed(x) && state.actsForSite)) {
+  if (x.asked(67, isAgreed(x) && state.actsForSite)) {
     takePartInBallot(x, facts)
   }
   publish(x, facts)
   // nothing has changed for the election
-  if (!x.asked(66, !same(state.published, electorateNow(x)))) return x.refuse(66)
-  state.published = x.wrote(67, electorateNow(x))
+  if (!x.asked(68, !same(state.published, electorateNow(x)))) return x.refuse(68)
+  state.published = x.wrote(69, electorateNow(x))
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
 /** spec/ticket/members/sessions.mu */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  if (x.asked(68, has(keysOf(state.contacts), peer))) {
-    state.owed = x.wrote(69, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(70, has(keysOf(state.contacts), peer))) {
+    state.owed = x.wrote(71, union(state.owed, setOf<NodeId>([peer])))
     askPeer(x, peer)
-  } else if (x.asked(70, isAgreed(x))) {
+  } else if (x.asked(72, isAgreed(x))) {
     x.send(Unlisted$({ kind: 'Unlisted' }), peer)
   }
 }
@@ -431,10 +444,10 @@ function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
 function onUnlisted(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
   // the sender is no member, or has listed this one since
-  if (!x.asked(71, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(71)
-  state.unlistedBy = x.wrote(72, union(state.unlistedBy, setOf<NodeId>([peer])))
-  state.objectors = x.wrote(73, union(state.objectors, setOf<NodeId>([peer])))
-  state.unanswered = x.wrote(74, without(state.unanswered, setOf<NodeId>([peer])))
+  if (!x.asked(73, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(73)
+  state.unlistedBy = x.wrote(74, union(state.unlistedBy, setOf<NodeId>([peer])))
+  state.objectors = x.wrote(75, union(state.objectors, setOf<NodeId>([peer])))
+  state.unanswered = x.wrote(76, without(state.unanswered, setOf<NodeId>([peer])))
   review(x)
 }
 
@@ -446,34 +459,34 @@ function onMemberStatement(
 ): void {
   const { self, state } = x
   // the sender is no other member
-  if (!x.asked(75, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(75)
-  state.echoes = x.wrote(76, put(state.echoes, peer, challenge))
+  if (!x.asked(77, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(77)
+  state.echoes = x.wrote(78, put(state.echoes, peer, challenge))
   const isKnown = get(state.processes, peer) === challenge.incarnation
   const isFresh: boolean = echo !== null
     ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
     : false
-  if (x.asked(77, !isFresh)) {
-    state.polled = x.wrote(78, union(state.polled, setOf<NodeId>([peer])))
+  if (x.asked(79, !isFresh)) {
+    state.polled = x.wrote(80, union(state.polled, setOf<NodeId>([peer])))
   } else if (x.asked(
-    79,
+    81,
     !isKnown ||
       statement.agreement.version >=
         valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:60:61').agreement.version,
   )) {
-    if (x.asked(80, !isKnown)) {
+    if (x.asked(82, !isKnown)) {
       state.sessions = x.wrote(
-        81,
+        83,
         put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:61:42')),
       )
     }
-    state.unanswered = x.wrote(82, without(state.unanswered, setOf<NodeId>([peer])))
-    state.unlistedBy = x.wrote(83, without(state.unlistedBy, setOf<NodeId>([peer])))
-    state.processes = x.wrote(84, put(state.processes, peer, challenge.incarnation))
-    state.statements = x.wrote(85, put(state.statements, peer, statement))
-    state.unversioned = x.wrote(86, without(state.unversioned, setOf<NodeId>([peer])))
+    state.unanswered = x.wrote(84, without(state.unanswered, setOf<NodeId>([peer])))
+    state.unlistedBy = x.wrote(85, without(state.unlistedBy, setOf<NodeId>([peer])))
+    state.processes = x.wrote(86, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(87, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(88, without(state.unversioned, setOf<NodeId>([peer])))
   }
-  if (x.asked(87, asks)) {
-    state.owed = x.wrote(88, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(89, asks)) {
+    state.owed = x.wrote(90, union(state.owed, setOf<NodeId>([peer])))
   }
   review(x)
 }
@@ -486,8 +499,8 @@ function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeI
 /** spec/ticket/members/sessions.mu */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(89, has(keysOf(state.contacts), peer))) return x.refuse(89) // the sender is no member
-  if (x.asked(90, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+  if (!x.asked(91, has(keysOf(state.contacts), peer))) return x.refuse(91) // the sender is no member
+  if (x.asked(92, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
     found(x, firstVersion, state.settings.members)
     review(x)
   }
@@ -497,12 +510,12 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
 /** spec/ticket/members/sessions.mu */
 function onRestate(x: RegistryMembersWork): void {
   const { config, self, state } = x
-  state.polled = x.wrote(91, keysOf(state.contacts))
-  state.objectors = x.wrote(92, without(state.objectors, state.unanswered))
-  if (x.asked(93, config.callsRoll)) {
-    state.unanswered = x.wrote(94, without(keysOf(state.contacts), setOf<NodeId>([self])))
+  state.polled = x.wrote(93, keysOf(state.contacts))
+  state.objectors = x.wrote(94, without(state.objectors, state.unanswered))
+  if (x.asked(95, config.callsRoll)) {
+    state.unanswered = x.wrote(96, without(keysOf(state.contacts), setOf<NodeId>([self])))
   }
-  state.mayPropose = x.wrote(95, true)
+  state.mayPropose = x.wrote(97, true)
   review(x)
 }
 
@@ -528,7 +541,10 @@ function review(x: RegistryMembersWork): void {
   if (x.asked(5, agreesOnList(state.settings))) {
     x.emit(CheckLease$({ kind: 'CheckLease' }))
   } else {
-    publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }))
+    publish(
+      x,
+      LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null, stopTime: null, mayLinger: false }),
+    )
   }
 }
 
@@ -564,6 +580,10 @@ function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
   state.contacts = x.wrote(9, addresses)
   state.unanswered = x.wrote(10, without(union(state.unanswered, added), setOf<NodeId>([self])))
   forgetStrangers(x)
+  if (x.asked(11, modesDiffer(x) !== state.modesDiffered)) {
+    x.emit(ModesCompared$({ kind: 'ModesCompared', differ: modesDiffer(x) }))
+  }
+  state.modesDiffered = x.wrote(12, modesDiffer(x))
   scheduleRepeat(x, size(state.unanswered) !== 0 || agreesOnList(state.settings) && (facts.blank || isChanging(x)))
 }
 
@@ -573,19 +593,19 @@ function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
  */
 function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void {
   const { state } = x
-  if (!x.asked(11, has(keysOf(state.contacts), peer))) return // the sender is no member
+  if (!x.asked(13, has(keysOf(state.contacts), peer))) return // the sender is no member
   const it = get(state.statements, peer)
   matched: {
     if (it === null) {
-      if (x.asked(12, incarnation !== 0)) {
+      if (x.asked(14, incarnation !== 0)) {
         askPeer(x, peer)
         break matched
       }
     }
     if (it !== null) {
-      if (x.asked(13, incarnation !== 0)) {
+      if (x.asked(15, incarnation !== 0)) {
         if (x.asked(
-          14,
+          16,
           valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:90:12') !== incarnation ||
             agreesOnList(state.settings) && !knownPeer(x, peer, it).hasList,
         )) {
@@ -595,24 +615,24 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
       }
     }
     if (it !== null) {
-      if (x.asked(15, !agreesOnList(it.settings))) {
+      if (x.asked(17, !agreesOnList(it.settings))) {
         // such a member names no incarnation
         break matched
       }
     }
     {
-      if (x.asked(16, has(state.unversioned, peer))) {
-        if (!x.asked(17, has(state.unanswered, peer))) return // it is known to make no statement
-        state.unanswered = x.wrote(18, without(state.unanswered, setOf<NodeId>([peer])))
+      if (x.asked(18, has(state.unversioned, peer))) {
+        if (!x.asked(19, has(state.unanswered, peer))) return // it is known to make no statement
+        state.unanswered = x.wrote(20, without(state.unanswered, setOf<NodeId>([peer])))
         review(x)
         break matched
       }
     }
     {
-      state.unversioned = x.wrote(19, union(state.unversioned, setOf<NodeId>([peer])))
-      state.statements = x.wrote(20, dropKeys(state.statements, setOf<NodeId>([peer])))
-      state.processes = x.wrote(21, dropKeys(state.processes, setOf<NodeId>([peer])))
-      state.echoes = x.wrote(22, dropKeys(state.echoes, setOf<NodeId>([peer])))
+      state.unversioned = x.wrote(21, union(state.unversioned, setOf<NodeId>([peer])))
+      state.statements = x.wrote(22, dropKeys(state.statements, setOf<NodeId>([peer])))
+      state.processes = x.wrote(23, dropKeys(state.processes, setOf<NodeId>([peer])))
+      state.echoes = x.wrote(24, dropKeys(state.echoes, setOf<NodeId>([peer])))
       askPeer(x, peer)
       break matched
     }
@@ -622,17 +642,17 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
 /** spec/ticket/members/sessions.mu */
 function askPeer(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  state.polled = x.wrote(23, union(state.polled, setOf<NodeId>([peer])))
+  state.polled = x.wrote(25, union(state.polled, setOf<NodeId>([peer])))
   review(x)
 }
 
 /** spec/ticket/members/sessions.mu */
 function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   const { config, state } = x
-  if (x.asked(24, busy !== state.isBusy || !has(state.armed, restate))) {
+  if (x.asked(26, busy !== state.isBusy || !has(state.armed, restate))) {
     x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:125:7'))
   }
-  state.isBusy = x.wrote(25, busy)
+  state.isBusy = x.wrote(27, busy)
 }
 
 /** spec/ticket/members/sessions.mu */
@@ -643,10 +663,10 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
     state.owed,
     same(state.stated, own) ? intersect(keysOf(state.echoes), asked) : keysOf(state.echoes),
   )
-  state.stated = x.wrote(26, own)
-  state.owed = x.wrote(27, emptySet<NodeId>())
-  state.polled = x.wrote(28, emptySet<NodeId>())
-  if (!x.asked(29, state.actsForSite)) return // another partition may act for this site
+  state.stated = x.wrote(28, own)
+  state.owed = x.wrote(29, emptySet<NodeId>())
+  state.polled = x.wrote(30, emptySet<NodeId>())
+  if (!x.asked(31, state.actsForSite)) return // another partition may act for this site
   for (const peer of told.items) {
     x.send(
       MemberStatement$({
@@ -659,7 +679,7 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
       peer,
     )
   }
-  if (x.asked(30, !subset(asked, told))) {
+  if (x.asked(32, !subset(asked, told))) {
     x.send(AskStatement$({ kind: 'AskStatement' }), without(asked, told))
   }
 }
@@ -667,20 +687,20 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
 /** spec/ticket/members/sessions.mu */
 function forgetStrangers(x: RegistryMembersWork): void {
   const { state } = x
-  state.statements = x.wrote(31, keepKeys(state.statements, keysOf(state.contacts)))
-  state.processes = x.wrote(32, keepKeys(state.processes, keysOf(state.contacts)))
-  state.echoes = x.wrote(33, keepKeys(state.echoes, keysOf(state.contacts)))
-  state.unversioned = x.wrote(34, intersect(state.unversioned, keysOf(state.contacts)))
-  state.unanswered = x.wrote(35, intersect(state.unanswered, keysOf(state.contacts)))
-  state.unlistedBy = x.wrote(36, intersect(state.unlistedBy, keysOf(state.contacts)))
-  state.objectors = x.wrote(37, intersect(state.objectors, state.unlistedBy))
+  state.statements = x.wrote(33, keepKeys(state.statements, keysOf(state.contacts)))
+  state.processes = x.wrote(34, keepKeys(state.processes, keysOf(state.contacts)))
+  state.echoes = x.wrote(35, keepKeys(state.echoes, keysOf(state.contacts)))
+  state.unversioned = x.wrote(36, intersect(state.unversioned, keysOf(state.contacts)))
+  state.unanswered = x.wrote(37, intersect(state.unanswered, keysOf(state.contacts)))
+  state.unlistedBy = x.wrote(38, intersect(state.unlistedBy, keysOf(state.contacts)))
+  state.objectors = x.wrote(39, intersect(state.objectors, state.unlistedBy))
 }
 
 /** spec/ticket/members/ballots.mu */
 function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { state } = x
   state.agreement = x.wrote(
-    38,
+    40,
     alter(state.agreement, {
       promised: highest(
         concat(
@@ -692,7 +712,7 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   )
   const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
   propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
-  if (!x.asked(39, state.agreement.promised !== null)) return // no change is in progress
+  if (!x.asked(41, state.agreement.promised !== null)) return // no change is in progress
   const ballot = state.agreement.promised
   if (ballot !== null) {
     const isPrepared = isQuorum(
@@ -701,12 +721,12 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
     ) &&
       same((earlier ?? ballot).members, ballot.members)
     if (x.asked(
-      40,
+      42,
       (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts) && hasMajority(x, ballot, facts),
     )) {
-      state.agreement = x.wrote(41, alter(state.agreement, { accepted: ballot }))
+      state.agreement = x.wrote(43, alter(state.agreement, { accepted: ballot }))
     }
-    if (x.asked(42, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
+    if (x.asked(44, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
       adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:45:53'), ballot.members)
     }
   } else {}
@@ -715,18 +735,18 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
 /** spec/ticket/members/ballots.mu */
 function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
   const { state } = x
-  if (!x.asked(43, next !== null)) return // there is nothing to propose, or a ballot has just begun
+  if (!x.asked(45, next !== null)) return // there is nothing to propose, or a ballot has just begun
   if (next !== null) {
-    if (!x.asked(44, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
+    if (!x.asked(46, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
     const before2 = state.agreement.promised ?? Ballot$({ number: 0, members: emptyMap<NodeId, Seat>() })
-    if (!x.asked(45, !same(before2.members, next))) return // that list is being voted on
+    if (!x.asked(47, !same(before2.members, next))) return // that list is being voted on
     state.agreement = x.wrote(
-      46,
+      48,
       alter(state.agreement, {
         promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:59:47'), members: next }),
       }),
     )
-    state.mayPropose = x.wrote(47, false)
+    state.mayPropose = x.wrote(49, false)
   } else {}
 }
 
@@ -748,9 +768,9 @@ function inForce(x: RegistryMembersReading): Agreement {
 function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement {
   const { config, state } = x
   return Statement$({
-    settings: state.settings,
+    settings: alter(state.settings, { acquireAfter: Math.max(state.settings.acquireAfter, facts.stopTime ?? 0) }),
     agreement: inForce(x),
-    stored: !config.storesInCluster || same(state.inCluster, state.agreement),
+    stored: (!config.storesInCluster || same(state.inCluster, state.agreement)) && !facts.mayLinger,
     settled: (facts.version ?? state.agreement.version) === state.agreement.version && !backsFormerOwner(x, facts),
     ownedTerm: facts.ownedTerm,
   })
@@ -789,6 +809,14 @@ function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId>
   )
 }
 
+/** A member that makes no statement is a boothd. A manual ticket is the same in both protocols. */
+function modesDiffer({ state }: RegistryMembersReading): boolean {
+  return agreesOnList(state.settings) && size(state.unversioned) !== 0 ||
+    state.statements.values.some(
+      it => it.settings.manual !== state.settings.manual || agreesOnList(it.settings) !== agreesOnList(state.settings)
+    )
+}
+
 function electorateNow(x: RegistryMembersReading): Electorate {
   const { state } = x
   const members = inForce(x).members
@@ -809,24 +837,25 @@ function electorateNow(x: RegistryMembersReading): Electorate {
 }
 
 /**
- * The members that keep a site without state waiting. The list in force may be that of a retired member, so the file counts too.
+ * The members that keep one without state waiting. A site that is not steady may rely on a promise that has no end. The list in
+ * force may be that of a retired member, so the file counts too.
  */
 function unheard(x: RegistryMembersReading): SortedSet<NodeId> {
-  const { config, self, state } = x
+  const { self, state } = x
   const sites2 = union(sitesOf(inForce(x).members), sitesOf(state.settings.members))
   const heard = union(
     union(setOf<NodeId>([self]), state.unversioned),
     setOf<NodeId>(
-      pairs(state.statements).filter(([n, it]) => same(it.agreement.members, inForce(x).members)).map(([n, it]) => n),
+      pairs(state.statements).filter(([n, it]) => it.stored && same(it.agreement.members, inForce(x).members)).map(
+        ([n, it]) => n
+      ),
     ),
   )
-  return !has(sites2, self)
-    ? emptySet<NodeId>()
-    : config.waitsForAll && !state.hasInherited ? union(state.unlistedBy, without(sites2, heard)) : state.unlistedBy
+  return state.hasInherited ? state.unlistedBy : union(state.unlistedBy, without(sites2, heard))
 }
 
 /**
- * A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
+ * A member of an earlier release, or of booth's protocol, stores no list, so the file has to be trusted. Two of three members may
  * begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
  * An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
  */
@@ -851,7 +880,7 @@ function basis(x: RegistryMembersReading): Basis {
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '229:20'),
+    incarnation: valueAt(state.processes, peer, '237:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -859,6 +888,8 @@ function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): Know
     acquireAfter: it.settings.acquireAfter,
     hasOtherUnit: it.settings.fractions !== state.settings.fractions,
     ownedTerm: it.ownedTerm,
+    hasFractions: it.settings.fractions,
+    steady: it.stored,
   })
 }
 
@@ -953,116 +984,116 @@ const settings: Settings<RegistryMembersConfig> = {
     { name: 'busyInterval', shape: { kind: 'duration' }, optional: true },
     { name: 'idleInterval', shape: { kind: 'duration' }, optional: true },
     { name: 'storesInCluster', shape: { kind: 'bool' }, optional: true },
-    { name: 'waitsForAll', shape: { kind: 'bool' }, optional: true },
     { name: 'callsRoll', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     busyInterval: () => 5000,
     idleInterval: () => 60000,
     storesInCluster: () => false,
-    waitsForAll: () => false,
     callsRoll: () => true,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 136, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
-  /* 1 */ { kind: 'assign', file, line: 141, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
-  /* 2 */ { kind: 'assign', file, line: 142, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
-  /* 3 */ { kind: 'assign', file, line: 143, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 4 */ { kind: 'when', file, line: 148, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
-  /* 5 */ { kind: 'if', file, line: 149, column: 8, text: 'agreesOnList(settings)' },
-  /* 6 */ { kind: 'if', file, line: 171, column: 10, text: 'isLater or isChosen' },
-  /* 7 */ { kind: 'if', file, line: 173, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 8 */ { kind: 'if', file, line: 180, column: 8, text: 'addresses != contacts' },
-  /* 9 */ { kind: 'assign', file, line: 183, column: 5, text: 'contacts := addresses', field: 'contacts' },
-  /* 10 */ { kind: 'assign', file, line: 184, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
-  /* 11 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 86, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 18, text: 'incarnation != 0' },
-  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 89, column: 22, text: 'incarnation != 0' },
-  /* 14 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 90, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
-  /* 15 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 94, column: 22, text: 'not agreesOnList(it.settings)' },
-  /* 16 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 95, column: 15, text: 'peer in unversioned' },
-  /* 17 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 96, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
-  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 97, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 102, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
-  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 103, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 104, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 111, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 24 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 124, column: 8, text: 'busy != isBusy or not armed(restate)' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 127, column: 5, text: 'isBusy := busy', field: 'isBusy' },
-  /* 26 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 133, column: 5, text: 'stated := Some(own)', field: 'stated' },
-  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 134, column: 5, text: 'owed := {}', field: 'owed' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 135, column: 5, text: 'polled := {}', field: 'polled' },
-  /* 29 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 136, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
-  /* 30 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 145, column: 8, text: 'not asked subset told' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 149, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
-  /* 32 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 150, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
-  /* 33 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 151, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
-  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 152, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
-  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 153, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
-  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 154, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
-  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 155, column: 5, text: 'objectors := objectors & unlistedBy', field: 'objectors' },
-  /* 38 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
-  /* 39 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
-  /* 40 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot, facts)' },
-  /* 41 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
-  /* 42 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
-  /* 43 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 44 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 45 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
-  /* 46 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
-  /* 47 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
-  /* 48 */ { kind: 'assign', file, line: 80, column: 5, text: 'settings := given', field: 'settings' },
-  /* 49 */ { kind: 'assign', file, line: 81, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
-  /* 50 */ { kind: 'assign', file, line: 82, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
-  /* 51 */ { kind: 'if', file, line: 83, column: 8, text: 'config.storesInCluster' },
-  /* 52 */ { kind: 'assign', file, line: 83, column: 33, text: 'inCluster := restored', field: 'inCluster' },
-  /* 53 */ { kind: 'if', file, line: 84, column: 8, text: 'wasInUse' },
-  /* 54 */ { kind: 'assign', file, line: 85, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
-  /* 55 */ { kind: 'if', file, line: 87, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
-  /* 56 */ { kind: 'if', file, line: 95, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
-  /* 57 */ { kind: 'assign', file, line: 96, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
-  /* 58 */ { kind: 'assign', file, line: 98, column: 5, text: 'settings := given', field: 'settings' },
-  /* 59 */ { kind: 'assign', file, line: 99, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 60 */ { kind: 'assign', file, line: 103, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 61 */ { kind: 'when', file, line: 107, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 62 */ { kind: 'assign', file, line: 108, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 63 */ { kind: 'assign', file, line: 109, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 64 */ { kind: 'if', file, line: 125, column: 8, text: 'isDue and missing == {}' },
-  /* 65 */ { kind: 'if', file, line: 154, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 66 */ { kind: 'when', file, line: 156, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 67 */ { kind: 'assign', file, line: 157, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
-  /* 68 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 36, column: 8, text: 'peer in keys(contacts)' },
-  /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 37, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 70 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 39, column: 15, text: 'isAgreed()' },
-  /* 71 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 45, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
-  /* 72 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
-  /* 73 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 47, column: 5, text: 'objectors := objectors + { peer }', field: 'objectors' },
-  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 75 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 53, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
-  /* 76 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 54, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
-  /* 77 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 58, column: 8, text: 'not isFresh' },
-  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 59, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 79 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 60, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
-  /* 80 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 61, column: 10, text: 'not isKnown' },
-  /* 81 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 61, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
-  /* 82 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 83 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
-  /* 84 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 64, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
-  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 7, text: 'statements[peer] := statement', field: 'statements' },
-  /* 86 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 66, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
-  /* 87 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 68, column: 8, text: 'asks' },
-  /* 88 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 68, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 89 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 75, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 90 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 77, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
-  /* 91 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 116, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 92 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 117, column: 5, text: 'objectors := objectors - unanswered', field: 'objectors' },
-  /* 93 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 118, column: 8, text: 'config.callsRoll' },
-  /* 94 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 118, column: 27, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
-  /* 95 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 119, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 0 */ { kind: 'when', file, line: 135, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
+  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 4 */ { kind: 'when', file, line: 147, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 5 */ { kind: 'if', file, line: 148, column: 8, text: 'agreesOnList(settings)' },
+  /* 6 */ { kind: 'if', file, line: 170, column: 10, text: 'isLater or isChosen' },
+  /* 7 */ { kind: 'if', file, line: 172, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 8 */ { kind: 'if', file, line: 179, column: 8, text: 'addresses != contacts' },
+  /* 9 */ { kind: 'assign', file, line: 182, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 10 */ { kind: 'assign', file, line: 183, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
+  /* 11 */ { kind: 'if', file, line: 185, column: 8, text: 'modesDiffer() != modesDiffered' },
+  /* 12 */ { kind: 'assign', file, line: 186, column: 5, text: 'modesDiffered := modesDiffer()', field: 'modesDiffered' },
+  /* 13 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 86, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 14 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 18, text: 'incarnation != 0' },
+  /* 15 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 89, column: 22, text: 'incarnation != 0' },
+  /* 16 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 90, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
+  /* 17 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 94, column: 22, text: 'not agreesOnList(it.settings)' },
+  /* 18 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 95, column: 15, text: 'peer in unversioned' },
+  /* 19 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 96, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 97, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 102, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 103, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
+  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 104, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 111, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 26 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 124, column: 8, text: 'busy != isBusy or not armed(restate)' },
+  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 127, column: 5, text: 'isBusy := busy', field: 'isBusy' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 133, column: 5, text: 'stated := Some(own)', field: 'stated' },
+  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 134, column: 5, text: 'owed := {}', field: 'owed' },
+  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 135, column: 5, text: 'polled := {}', field: 'polled' },
+  /* 31 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 136, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
+  /* 32 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 145, column: 8, text: 'not asked subset told' },
+  /* 33 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 149, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 150, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
+  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 151, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 152, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
+  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 153, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
+  /* 38 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 154, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
+  /* 39 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 155, column: 5, text: 'objectors := objectors & unlistedBy', field: 'objectors' },
+  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
+  /* 41 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
+  /* 42 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot, facts)' },
+  /* 43 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
+  /* 44 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
+  /* 45 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 46 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 47 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
+  /* 48 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
+  /* 49 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
+  /* 50 */ { kind: 'assign', file, line: 79, column: 5, text: 'settings := given', field: 'settings' },
+  /* 51 */ { kind: 'assign', file, line: 80, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 52 */ { kind: 'assign', file, line: 81, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 53 */ { kind: 'if', file, line: 82, column: 8, text: 'config.storesInCluster' },
+  /* 54 */ { kind: 'assign', file, line: 82, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 55 */ { kind: 'if', file, line: 83, column: 8, text: 'wasInUse' },
+  /* 56 */ { kind: 'assign', file, line: 84, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
+  /* 57 */ { kind: 'if', file, line: 86, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 58 */ { kind: 'if', file, line: 94, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
+  /* 59 */ { kind: 'assign', file, line: 95, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
+  /* 60 */ { kind: 'assign', file, line: 97, column: 5, text: 'settings := given', field: 'settings' },
+  /* 61 */ { kind: 'assign', file, line: 98, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 62 */ { kind: 'assign', file, line: 102, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 63 */ { kind: 'when', file, line: 106, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 64 */ { kind: 'assign', file, line: 107, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 65 */ { kind: 'assign', file, line: 108, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 66 */ { kind: 'if', file, line: 124, column: 8, text: 'isDue and missing == {}' },
+  /* 67 */ { kind: 'if', file, line: 153, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 68 */ { kind: 'when', file, line: 155, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 69 */ { kind: 'assign', file, line: 156, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 70 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 36, column: 8, text: 'peer in keys(contacts)' },
+  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 37, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 72 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 39, column: 15, text: 'isAgreed()' },
+  /* 73 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 45, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
+  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 47, column: 5, text: 'objectors := objectors + { peer }', field: 'objectors' },
+  /* 76 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 77 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 53, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 54, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 79 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 58, column: 8, text: 'not isFresh' },
+  /* 80 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 59, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 81 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 60, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 82 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 61, column: 10, text: 'not isKnown' },
+  /* 83 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 61, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 84 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
+  /* 86 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 64, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 87 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 88 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 66, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 89 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 68, column: 8, text: 'asks' },
+  /* 90 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 68, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 91 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 75, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 92 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 77, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 93 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 116, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 94 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 117, column: 5, text: 'objectors := objectors - unanswered', field: 'objectors' },
+  /* 95 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 118, column: 8, text: 'config.callsRoll' },
+  /* 96 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 118, column: 27, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
+  /* 97 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 119, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
 ]
 
 const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
@@ -1076,6 +1107,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
     { name: 'stated', shape: { kind: 'option', of: StatementShape }, durable: false },
     { name: 'published', shape: { kind: 'option', of: ElectorateShape }, durable: false },
     { name: 'contacts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
+    { name: 'modesDiffered', shape: { kind: 'bool' }, durable: false },
     { name: 'ownProcess', shape: { kind: 'int' }, durable: false },
     { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'statements', shape: { kind: 'map', key: { kind: 'node' }, of: StatementShape }, durable: false },
@@ -1097,7 +1129,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
 
 export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersState, {
   hears: MemberStarted | SettingsReloaded | AgreementStored | CandidacyChanged | Elected | ForceMembers | LeaseChecked,
-  emits: CheckLease | ContactsChanged | MembersForced | ElectorateChanged,
+  emits: CheckLease | ContactsChanged | ModesCompared | MembersForced | ElectorateChanged,
   messages: AskStatement | Unlisted | MemberStatement | MyIndex | Heartbeat,
 }> = {
   kind: 'machine',
@@ -1119,7 +1151,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
     LeaseCheckedShape,
   ],
   sends: [MemberStatementShape, AskStatementShape, UnlistedShape],
-  emits: [CheckLeaseShape, ContactsChangedShape, MembersForcedShape, ElectorateChangedShape],
+  emits: [CheckLeaseShape, ContactsChangedShape, ModesComparedShape, MembersForcedShape, ElectorateChangedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

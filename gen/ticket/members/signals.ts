@@ -56,7 +56,8 @@ export type ContactsChanged = Rec & { readonly kind: 'ContactsChanged'; readonly
 export type MembersUnsettled = Rec & { readonly kind: 'MembersUnsettled' }
 
 /**
- * `hasList`: the peer has this member's list, or a later one. `hasOtherUnit`: its times on the wire have another unit.
+ * `hasList`: the peer has this member's list, or a later one. `hasOtherUnit`: its times on the wire have another unit, which
+ * is milliseconds if it `hasFractions`. `steady` is from its statement.
  */
 export type KnownPeer = Rec & {
   readonly incarnation: number
@@ -65,6 +66,8 @@ export type KnownPeer = Rec & {
   readonly acquireAfter: number
   readonly hasOtherUnit: boolean
   readonly ownedTerm: number | null
+  readonly hasFractions: boolean
+  readonly steady: boolean
 }
 
 /**
@@ -92,12 +95,15 @@ export type ElectorateChanged = Rec & { readonly kind: 'ElectorateChanged'; read
 
 /**
  * `version` is present while this site has a lease or may be stopping after one. It is that of the list whose majority gave it, or 0.
+ * `stopTime` is the site's measured need. With `mayLinger`, its resources may stay active for any time.
  */
 export type LeaseFacts = Rec & {
   readonly promisee: NodeId | null
   readonly blank: boolean
   readonly ownedTerm: number | null
   readonly version: number | null
+  readonly stopTime: number | null
+  readonly mayLinger: boolean
 }
 
 /**
@@ -167,6 +173,8 @@ export const KnownPeerShape: RecordShape = {
     { name: 'acquireAfter', shape: { kind: 'duration' } },
     { name: 'hasOtherUnit', shape: { kind: 'bool' } },
     { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'hasFractions', shape: { kind: 'bool' } },
+    { name: 'steady', shape: { kind: 'bool' } },
   ],
 }
 
@@ -209,6 +217,8 @@ export const LeaseFactsShape: RecordShape = {
     { name: 'blank', shape: { kind: 'bool' } },
     { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'version', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'stopTime', shape: { kind: 'option', of: { kind: 'duration' } } },
+    { name: 'mayLinger', shape: { kind: 'bool' } },
   ],
 }
 

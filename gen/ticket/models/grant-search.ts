@@ -50,6 +50,7 @@ const StoredSettings$ = maker<StoredSettings>(
   'inUse',
   'lastOwned',
   'granted',
+  'promise',
 )
 const TakeOver$ = maker<TakeOver>('kind', 'survey', 'settings')
 
@@ -258,6 +259,7 @@ function onClusterSurveyed(x: FloatingStartWork, { survey }: ClusterSurveyed): v
           inUse: false,
           lastOwned: null,
           granted: false,
+          promise: null,
         })
         x.emit(TakeOver$({ kind: 'TakeOver', survey, settings }))
         break matched

@@ -42,7 +42,7 @@ export type Usurp = Rec & { readonly kind: 'Usurp' }
 
 export const UsurpShape: RecordShape = { kind: 'record', name: 'Usurp', tag: true, fields: [] }
 
-const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation', 'holds')
 
 export interface RivalConfig {}
 
@@ -79,7 +79,7 @@ function react(name: string): Reaction<RivalWork> {
 }
 
 function onUsurp(x: RivalWork): void {
-  x.send(Heartbeat$({ kind: 'Heartbeat', term: 9, validFor: 0, round: 0, incarnation: 0 }), 2)
+  x.send(Heartbeat$({ kind: 'Heartbeat', term: 9, validFor: 0, round: 0, incarnation: 0, holds: null }), 2)
 }
 
 const settings: Settings<RivalConfig> = {

@@ -63,7 +63,7 @@ export const GivePromiseShape: RecordShape = {
 const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const AskPromise$ = maker<AskPromise>('kind', 'version')
 const GivePromise$ = maker<GivePromise>('kind', 'version')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'stopTime', 'mayLinger')
 
 export interface BareLeaseConfig {}
 
@@ -183,6 +183,8 @@ function facts({ self, state }: BareLeaseReading): LeaseFacts {
     blank: false,
     ownedTerm: state.leasedBy === null ? null : 0,
     version: state.leasedBy,
+    stopTime: null,
+    mayLinger: false,
   })
 }
 

@@ -51,7 +51,7 @@ export const DeliverShape: RecordShape = {
   fields: [{ name: 'payload', shape: { kind: 'int' } }, { name: 'from', shape: { kind: 'node' } }],
 }
 
-const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
+const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer', 'holds')
 const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition', 'leftActive')
 const Multicast$ = maker<Multicast>('kind', 'payload')
@@ -91,7 +91,16 @@ function reactOfForger(name: string): Reaction<ForgerWork> {
 function onReplay(x: ForgerWork): void {
   for (const round2 of List.of<number>(0, 1).items) {
     x.send(
-      Ack$({ kind: 'Ack', request: 'OfHeartbeat', leader: 1, term: 0, round: round2, blank: false, offer: null }),
+      Ack$({
+        kind: 'Ack',
+        request: 'OfHeartbeat',
+        leader: 1,
+        term: 0,
+        round: round2,
+        blank: false,
+        offer: null,
+        holds: false,
+      }),
       1,
     )
   }

@@ -48,6 +48,7 @@ const StoredSettings$ = maker<StoredSettings>(
   'inUse',
   'lastOwned',
   'granted',
+  'promise',
 )
 const TakeOver$ = maker<TakeOver>('kind', 'survey', 'settings')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
@@ -161,6 +162,7 @@ function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster
       inUse: false,
       lastOwned: null,
       granted: false,
+      promise: null,
     }),
   }))
   if (x.asked(0, !state.begun)) {

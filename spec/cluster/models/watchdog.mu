@@ -45,8 +45,8 @@ machine WatchdogPeers {
     /// The number of votes that quorum needs.
     quorum: int = 2
     timeout: int = -1
-    /// The drift of each clock, in percent.
-    drift: int = 4
+    /// The drift of each clock, as one part in this number.
+    drift: int = 12
   }
   state {
     view: set<Node> = {}
@@ -99,7 +99,7 @@ machine WatchdogPeers {
     match payload {
       ClockTick(number) => propose(number)
       ResetWaitRequest(ring, node, time) => emit Announced(
-        msg: ResetWaitRequest(ring, node: node, time: time * (100 - config.drift) div (100 + config.drift)),
+        msg: ResetWaitRequest(ring, node: node, time: time * (config.drift - 1) div (config.drift + 1)),
         from: from
       )
       _ => emit Announced(msg: payload, from: from)
@@ -286,7 +286,7 @@ model WatchdogUnfit of WatchdogPair {
 // ---------------------------------------------------------------- without one of the assumptions
 
 model WatchdogDrifting of WatchdogLate {
-  nodes others { WatchdogPeers { drift: 10 } }
+  nodes others { WatchdogPeers { drift: 6 } }
   expect violated wasReset
 }
 model WatchdogSlowDevice of WatchdogSplit {

@@ -5,7 +5,8 @@ type SeatRole = Owning | Joining | Voting
 type Seat = { address: text, role: SeatRole }
 type MemberList = map<Node, Seat>
 
-/// What safety depends on in a member's booth.conf and options. `tickets` is a checksum of the tickets' names, and with `fractions`
+/// What safety depends on in a member's booth.conf and options. A statement has the site's time to stop as its `acquireAfter`.
+/// `tickets` is a checksum of the tickets' names, and with `fractions`
 /// the wire has milliseconds instead of seconds.
 type MemberSettings = {
   members: MemberList,
@@ -28,9 +29,15 @@ const noVersion: int = 0
 const tentativeVersion: int = 1
 const firstVersion: int = 2
 
-/// What a member says about itself. `stored`: its agreement would outlast it. `settled`: it has no lease from the majority of an earlier
-/// list, and no promise to a former owner. `ownedTerm`: it has a lease in this term.
-type Statement = { settings: MemberSettings, agreement: Agreement, stored: bool, settled: bool, ownedTerm: int? }
+/// What a member says about itself. `steady`: its agreement would outlast it, and its site needs no hold. `settled`: it has no lease
+/// from the majority of an earlier list, and no promise to a former owner. `ownedTerm`: it has a lease in this term.
+type Statement = {
+  settings: MemberSettings,
+  agreement: Agreement,
+  steady as "stored": bool,
+  settled: bool,
+  ownedTerm: int?
+}
 
 fn sitesOf(members: MemberList): set<Node> = { n for n, seat in members where seat.role != Voting }
 fn ownersOf(members: MemberList): set<Node> = { n for n, seat in members where seat.role == Owning }
@@ -70,7 +77,7 @@ fn awaitedFor(own: Statement, statements: map<Node, Statement>): set<Node> =
       where it.settings.members == own.settings.members
         and it.settings.tickets == own.settings.tickets
         and hasSameList(it.agreement, own.agreement)
-        and it.stored
+        and it.steady
         and it.settled
     }
 
@@ -85,7 +92,7 @@ fn isRelated(theirs: MemberList, peer: Node, own: Agreement, file: MemberList): 
   size(keys(theirs) & (keys(own.members) + keys(file))) > 1 or own.version < firstVersion and peer in sitesOf(theirs)
 
 /// `AgreedMembers`: the two have stored lists of which neither follows from the other.
-type Setting = Members | AgreedMembers | TicketNames | RegistryMode | TicketMode | Expire | AcquireAfter | TimeUnit
+type Setting = Members | AgreedMembers | TicketNames | RegistryMode | TicketMode | Expire
 
 fn differences(own: Statement, theirs: Statement, peer: Node): set<Setting> {
   let a = own.settings
@@ -101,9 +108,7 @@ fn differences(own: Statement, theirs: Statement, peer: Node): set<Setting> {
     TicketNames: a.tickets != b.tickets,
     RegistryMode: a.registry != b.registry,
     TicketMode: a.manual != b.manual,
-    Expire: leased and a.expire != b.expire,
-    AcquireAfter: leased and a.acquireAfter != b.acquireAfter,
-    TimeUnit: leased and a.fractions != b.fractions
+    Expire: leased and a.expire != b.expire
   }
   return { setting for setting, isDifferent in differs where isDifferent }
 }

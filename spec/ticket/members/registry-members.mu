@@ -12,8 +12,8 @@
 ///
 /// A step also needs fresh answers from a majority of the list that it creates, so that it never ends a working majority.
 ///
-/// New members found a registry only if nothing shows that one exists. A member of an existing one answers them with `Unlisted`. If
-/// they cannot reach any, only `waitsForAll` keeps them from it.
+/// New members found a registry only if nothing shows that one exists. A member of an existing one answers them with `Unlisted`. They
+/// may reach none, so a member without state counts only when all sites have answered it, however long that takes.
 ///
 /// Each member sends its whole `Statement` whenever that changes, and repeats it. A statement stays true of the past, so late and lost
 /// ones do no harm. In booth's protocol, and for manual tickets, members only compare their settings.
@@ -21,7 +21,7 @@
 /// The parts are `ticket/members/sessions`, which exchanges the statements, and `ticket/members/ballots`, which chooses the next list.
 /// `ticket/models/members` checks `oneListPerVersion`, `ownerIsListed` and `oneOwner`.
 
-use ticket/messages: Elected, CandidacyChanged
+use ticket/messages: Elected, CandidacyChanged, ModesCompared
 use ticket/members/lists: MemberList, MemberSettings, Agreement, Statement, noVersion, tentativeVersion, firstVersion,
   agreesOnList, hasSameList, isRelated, sitesOf, ownersOf
 use ticket/members/signals: MemberStarted, SettingsReloaded, AgreementStored, ForceMembers, MembersForced,
@@ -34,8 +34,6 @@ machine RegistryMembers {
     idleInterval: duration = 60s
     /// Whether the member floats, and keeps its agreement in its site's cluster.
     storesInCluster: bool = false
-    /// `--wait-for-all`: a site without state waits until all sites have answered it, however long that takes.
-    waitsForAll: bool = false
     /// Without the roll call, a member that has answered once counts for good. That only allows more steps, and needs far fewer states.
     callsRoll: bool = false deployed true
   }
@@ -55,6 +53,7 @@ machine RegistryMembers {
     stated: Statement? = None
     published: Electorate? = None
     contacts: map<Node, text> = {}
+    modesDiffered: bool = false
   }
 
   fn isStarted(): bool = settings.members != {}
@@ -63,9 +62,9 @@ machine RegistryMembers {
 
   fn statementWith(facts: LeaseFacts): Statement =
     Statement(
-      settings: settings,
+      settings: settings with { acquireAfter: max(settings.acquireAfter, facts.stopTime ?? 0s) },
       agreement: inForce(),
-      stored: not config.storesInCluster or inCluster == Some(agreement),
+      steady: (not config.storesInCluster or inCluster == Some(agreement)) and not facts.mayLinger,
       settled: facts.version ?? agreement.version == agreement.version and not backsFormerOwner(facts),
       ownedTerm: facts.ownedTerm
     )
@@ -183,8 +182,16 @@ machine RegistryMembers {
     contacts := addresses
     unanswered := unanswered + added - { self }
     forgetStrangers()
+    if modesDiffer() != modesDiffered { emit ModesCompared(differ: modesDiffer()) }
+    modesDiffered := modesDiffer()
     scheduleRepeat(unanswered != {} or agreesOnList(settings) and (facts.blank or isChanging()))
   }
+
+  /// A member that makes no statement is a boothd. A manual ticket is the same in both protocols.
+  fn modesDiffer(): bool =
+    agreesOnList(settings) and unversioned != {}
+      or exists _, it in statements:
+        it.settings.manual != settings.manual or agreesOnList(it.settings) != agreesOnList(settings)
 
   fn electorateNow(): Electorate {
     let members = inForce().members
@@ -202,17 +209,18 @@ machine RegistryMembers {
     )
   }
 
-  /// The members that keep a site without state waiting. The list in force may be that of a retired member, so the file counts too.
+  /// The members that keep one without state waiting. A site that is not steady may rely on a promise that has no end. The list in
+  /// force may be that of a retired member, so the file counts too.
   fn unheard(): set<Node> {
     let sites = sitesOf(inForce().members) + sitesOf(settings.members)
-    let heard = { self } + unversioned + { n for n, it in statements where it.agreement.members == inForce().members }
-    return
-      if self not in sites then {}
-      else if config.waitsForAll and not hasInherited then unlistedBy + (sites - heard)
-      else unlistedBy
+    let heard =
+      { self }
+        + unversioned
+        + { n for n, it in statements where it.steady and it.agreement.members == inForce().members }
+    return if hasInherited then unlistedBy else unlistedBy + (sites - heard)
   }
 
-  /// A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
+  /// A member of an earlier release, or of booth's protocol, stores no list, so the file has to be trusted. Two of three members may
   /// begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
   /// An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
   fn basis(): Basis =
@@ -232,7 +240,9 @@ machine RegistryMembers {
       expire: it.settings.expire,
       acquireAfter: it.settings.acquireAfter,
       hasOtherUnit: it.settings.fractions != settings.fractions,
-      ownedTerm: it.ownedTerm
+      ownedTerm: it.ownedTerm,
+      hasFractions: it.settings.fractions,
+      steady: it.steady
     )
 
   include ticket/members/sessions

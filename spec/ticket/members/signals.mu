@@ -26,14 +26,17 @@ signal ContactsChanged(addresses: map<Node, text>)
 /// The answer to a grant at a site that is not in the agreed list.
 signal MembersUnsettled
 
-/// `hasList`: the peer has this member's list, or a later one. `hasOtherUnit`: its times on the wire have another unit.
+/// `hasList`: the peer has this member's list, or a later one. `hasOtherUnit`: its times on the wire have another unit, which
+/// is milliseconds if it `hasFractions`. `steady` is from its statement.
 type KnownPeer = {
   incarnation: int,
   hasList: bool,
   expire: duration,
   acquireAfter: duration,
   hasOtherUnit: bool,
-  ownedTerm: int?
+  ownedTerm: int?,
+  hasFractions: bool = false,
+  steady: bool = true
 }
 /// Why a list is believed. `Shared`: other members have it too. `OwnFile` and `Doubtful`: it is only this member's file.
 type Basis = Shared | OwnFile | Doubtful
@@ -53,7 +56,15 @@ type Electorate = {
 signal ElectorateChanged(electorate: Electorate)
 
 /// `version` is present while this site has a lease or may be stopping after one. It is that of the list whose majority gave it, or 0.
-type LeaseFacts = { promisee: Node? = None, blank: bool = false, ownedTerm: int? = None, version: int? = None }
+/// `stopTime` is the site's measured need. With `mayLinger`, its resources may stay active for any time.
+type LeaseFacts = {
+  promisee: Node? = None,
+  blank: bool = false,
+  ownedTerm: int? = None,
+  version: int? = None,
+  stopTime: duration? = None,
+  mayLinger: bool = false
+}
 /// `Ticket` answers with `LeaseChecked` in the same step. It also emits that when a new list has confirmed its lease.
 signal CheckLease
 signal LeaseChecked(facts: LeaseFacts)

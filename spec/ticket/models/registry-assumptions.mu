@@ -60,11 +60,11 @@ model SitesForgetful of SitesArbitratorWiped {
   expect violated once in 28 steps
 }
 
-/// Only the owner's booth.conf has an `acquire-after` that covers its stop, and no `RegistryMembers` compares the settings.
+/// Only the owner's booth.conf has an `acquire-after` that covers its stop. Its heartbeats ask for that time.
 model SitesOtherTimes of SitesCut {
   nodes first { Ticket { acquireAfter: 5s } }
   nodes here { stop: 4s }
-  expect violated once in 27 steps
+  expect holds, distinct 5_560
 }
 
 /// The arbitrator is being replaced, and only the owner's booth.conf has the new one. Each member counts by its own file.

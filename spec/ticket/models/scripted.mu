@@ -19,6 +19,7 @@ model ScriptedRegistry {
     renewalFreq: 50s,
     retries: 2,
     acquireAfter: 20s,
+    drift: 100,
     inquires: false
   }
   nodes others: 2 of Mutes
@@ -28,7 +29,7 @@ model ScriptedRegistry {
   }
 }
 model ScriptedBooth of ScriptedRegistry {
-  nodes tested { protocol: Booth }
+  nodes tested { protocol: Booth, likeBoothd: true }
 }
 model ScriptedBidder of ScriptedRegistry {
   nodes tested { assisted: true, reports: true }

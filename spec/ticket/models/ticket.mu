@@ -39,7 +39,8 @@ model TicketGiven {
     expire: 6s,
     renewalFreq: 3s,
     timeout: 500ms,
-    retries: 3
+    retries: 3,
+    likeBoothd: true
   }
   nodes arbitrator: 1 of Tickets {
     sites: { 1, 2 },
@@ -47,7 +48,8 @@ model TicketGiven {
     expire: 6s,
     renewalFreq: 3s,
     timeout: 500ms,
-    retries: 3
+    retries: 3,
+    likeBoothd: true
   }
   world {
     links datagram, delay 0s .. 0s
@@ -62,7 +64,15 @@ model TicketGiven {
 /// the other site takes the ticket over while the owner still has it.
 model TicketLostUpdate {
   nodes first: 1 of Granted {
-    Ticket { sites: { 1, 2 }, arbitrators: { 3 }, expire: 4s, renewalFreq: 2s, timeout: 1s, retries: 0 }
+    Ticket {
+      sites: { 1, 2 },
+      arbitrators: { 3 },
+      expire: 4s,
+      renewalFreq: 2s,
+      timeout: 1s,
+      retries: 0,
+      likeBoothd: true
+    }
   }
   nodes others: 2 of Tickets {
     sites: { 1, 2 },
@@ -70,7 +80,8 @@ model TicketLostUpdate {
     expire: 4s,
     renewalFreq: 2s,
     timeout: 1s,
-    retries: 0
+    retries: 0,
+    likeBoothd: true
   }
   world {
     links datagram, delay 0s .. 0s
@@ -88,6 +99,12 @@ model TicketWaits of TicketLostUpdate {
   nodes first { Ticket { acquireAfter: 2s } }
   nodes others { acquireAfter: 2s }
   expect violated oneOwner in 31 steps
+}
+/// A Muster member takes the precautions that booth's wire allows.
+model TicketGuardsUpdates of TicketLostUpdate {
+  nodes first { Ticket { likeBoothd: false, drift: 1_000 } }
+  nodes others { likeBoothd: false, drift: 1_000 }
+  expect holds, distinct 2
 }
 /// The registry keeps the invariant under the same faults.
 model TicketRegistry of TicketLostUpdate {

@@ -4,7 +4,7 @@ use ticket/messages: Request, AskStatus, MyIndex, RequestVote, VoteFor, Heartbea
   Answered, Elected, WriteTicket, Delegate
 use ticket/models/scripted: ScriptedRegistry, ScriptedBooth, ScriptedArbitrator
 
-fn beat(term: int, round: int): Heartbeat = Heartbeat(term, validFor: 100s, round)
+fn beat(term: int, round: int): Heartbeat = Heartbeat(term, validFor: 120s, round)
 fn ack(request: Request, term: int, round: int): Ack = Ack(request, leader: Some(1), term, round, blank: false)
 fn vote(site: Node, term: int): VoteFor = VoteFor(leader: Some(site), term)
 fn grants(writes: list<WriteTicket>): list<bool> = [w.granted for w in writes]
@@ -281,13 +281,13 @@ scenario "boothd waits for all votes, times its lease from the answer, and revok
 }
 
 scenario "boothd follows the latest heartbeat, and waits after the lease" on ScriptedBooth {
-  forge beat(0, 0) from 2 to 1
+  forge Heartbeat(0, 100s, 0) from 2 to 1
   forge VoteFor(None, 0) from 2 to 1
   expect 1.leader == None
-  forge beat(2, 0) from 2 to 1
-  forge beat(1, 0) from 3 to 1
+  forge Heartbeat(2, 100s, 0) from 2 to 1
+  forge Heartbeat(1, 100s, 0) from 3 to 1
   expect sent(Rejected) == [Rejected(TermOutdated, Some(2), 2, 100s)]
-  forge beat(2, 0) from 3 to 1
+  forge Heartbeat(2, 100s, 0) from 3 to 1
   forge RequestVote(2, StepDown) from 2 to 1
   expect sent(VoteFor) == [vote(2, 2)]
   crash 1
@@ -313,7 +313,7 @@ scenario "boothd keeps a grant that it finds until its lease ends or it hears be
   settle for 2s
   expect not 1.granted
   run GrantFound(term: 4, validFor: 8s) at 1
-  forge beat(5, 0) from 2 to 1
+  forge Heartbeat(5, 100s, 0) from 2 to 1
   run GrantFound(term: 4, validFor: 8s) at 1
   expect not 1.granted
   fire expires at 1

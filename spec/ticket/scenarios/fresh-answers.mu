@@ -30,9 +30,8 @@ scenario "newcomers that hear of a registry found no other, until it has fallen 
   expect 4.granted
 }
 
-scenario "with wait-for-all, newcomers that hear nothing wait until an operator vouches" on MemberStorm with {
-  MemberHost { wipes: true },
-  RegistryMembers { waitsForAll: true }
+scenario "newcomers that hear nothing wait until an operator vouches" on MemberStorm with {
+  MemberHost { wipes: true }
 } {
   split { 1, 2, 3 }, { 4, 5 }
   run EditFile(members: rebuilt) at 4
@@ -51,9 +50,8 @@ scenario "with wait-for-all, newcomers that hear nothing wait until an operator 
   expect 4.granted
 }
 
-scenario "with wait-for-all, a site that has heard all sites once needs them no longer" on ThreeMembers with {
-  FirstGrant { grants: false },
-  RegistryMembers { waitsForAll: true }
+scenario "a site that has heard all sites once needs them no longer" on ThreeMembers with {
+  FirstGrant { grants: false }
 } {
   settle for 30s
   crash 2
@@ -68,9 +66,9 @@ scenario "an immediate grant ends the wait of a blank site, and that of a confir
   crash 2
   run GrantTicket(immediate: false) at 1
   settle for 7s
-  expect 1.phase == Leader and not 1.confirmed
+  expect 1.grantWaits and not 1.granted
   run GrantTicket(immediate: true) at 1
-  settle for 10ms
+  settle for 3s
   expect 1.granted
   run GrantTicket(immediate: true) at 1
   expect emitted(Answered) == [Answered(result: Overgrant)]

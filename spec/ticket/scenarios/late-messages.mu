@@ -13,7 +13,7 @@ fn firstAnswer(): MemberStatement =
     statement: Statement(
       settings: MemberSettings(members: listOf(three), expire: 20s, acquireAfter: 2s),
       agreement: Agreement(version: 2, members: listOf(three)),
-      stored: true,
+      steady: true,
       settled: true,
       ownedTerm: Some(0)
     ),
@@ -79,7 +79,7 @@ scenario "a wiped site does not count the answers to its earlier process" on Thr
   settle for 30s
   expect 2.granted
   restart 1
-  run GrantTicket(immediate: false) at 1
+  run GrantTicket(immediate: true) at 1
   forge VoteFor(leader: Some(1), term: 0) from 2 to 1
   expect 1.Ticket.phase == Leader
   forge Ack(OfHeartbeat, leader: Some(1), term: 0, round: 1_002, blank: false) from 2 to 1

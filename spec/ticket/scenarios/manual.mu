@@ -11,11 +11,17 @@ scenario "a manual grant lasts through a restart, until a revoke has seen the st
   run RevokeTicket at 1
   expect emitted(Answered) == [Answered(Idle)]
   run GrantTicket(immediate: false) at 1
+  forge MyIndex(None, 0, 0s) from 2 to 1
+  settle for 6s
+  expect emitted(Declined) == [Declined(SitesSilent({ 3 }))]
+  run GrantTicket(immediate: false) at 1
+  forge MyIndex(None, 0, 0s) from 2 to 1
+  forge MyIndex(None, 0, 0s) from 3 to 1
   expect emitted(CheckEligibility) == [CheckEligibility(byOperator: true)]
   run EligibilityChecked(Some(HandlerFailed)) at 1
   expect emitted(Declined) == [Declined(HandlerFailed)]
   run EligibilityChecked(None) at 1
-  run GrantTicket(immediate: false) at 1
+  run GrantTicket(immediate: true) at 1
   run EligibilityChecked(None) at 1
   expect emitted(Answered) == [Answered(Success)]
     and emitted(SeveralOwners) == []

@@ -19,8 +19,15 @@ function check(more: string, acquireAfter = 1000): ReturnType<typeof checkMargin
 
 test.each([
   ['a group stops in turn', 'group g fs db\nrsc_ticket k t: g', [40, 30, 60]],
+  [
+    'a disabled resource may still be stopping',
+    'group g fs db meta target-role=Stopped\nrsc_ticket k t: g',
+    [40, 30, 60],
+  ],
+  ['a ban may end', 'group g fs db\nlocation l g rule -inf: not_defined up\nrsc_ticket k t: g', [40, 30, 60]],
   ['an order adds a resource without the ticket', 'order o Mandatory: fs db\nrsc_ticket k t: fs', [40, 30, 60]],
-  ['independent resources stop together', 'rsc_ticket k t: fs\nrsc_ticket l t: db', [40, 60]],
+  ['the instances of an ordered clone stop in turn', 'clone c db meta ordered=true\nrsc_ticket k t: c', [80, 60]],
+  ['independent resources stop two at a time', 'rsc_ticket k t: fs\nrsc_ticket l t: db', [40, 15, 60]],
   ['unless they are throttled', 'rsc_ticket k t: fs\nrsc_ticket l t: db\nproperty batch-limit=1', [40, 30, 60]],
   ['a failed demote is followed by a stop', 'ms m db\nrsc_ticket k t: m:Master loss-policy=demote', [15, 40, 60]],
   ['fencing replaces the stop', 'rsc_ticket k t: db loss-policy=fence\nproperty stonith-timeout=25s', [25]],
@@ -43,16 +50,17 @@ test('a CIB without nodes approves nothing', () => {
   expect([margins, findings.map(one => one.severity)]).toEqual([[], ['error']])
 })
 
-test('the smallest value passes, and a second less does not', () => {
-  expect(check('rsc_ticket k t: fs', 150).findings).toEqual([])
-  expect(check('rsc_ticket k t: fs', 149).findings[0]?.hint).toContain('acquire-after = 150')
+test('Pacemaker also awaits the action of an unrelated resource, and acquire-after may be shorter than either sum', () => {
+  const { margins, findings } = check('rsc_ticket k t: fs', 1)
+  expect([margins[0]?.smallest, margins[0]?.withPacemaker, findings]).toEqual([151, 174, []])
 })
 
 test.each([
   ['rsc_ticket k t: fs loss-policy=freeze', 'does not stop fs'],
   ['rsc_ticket k t: fs\nproperty maintenance-mode=true', 'does not stop fs'],
   ['rsc_ticket k t: fs loss-policy=fence\nproperty stonith-enabled=false', 'a failed stop of fs'],
-  ['group g fs meta target-role=Stopped\nrsc_ticket k t: g', 'omits fs'],
+  ['group g fs db meta is-managed=false\nrsc_ticket k t: g', 'would hold t'],
+  ['node 3: n3 attributes maintenance=on\nrsc_ticket k t: fs', 'would hold t'],
   ['rsc_ticket k other: fs', 'nothing depends on ticket t'],
 ])('%s is reported', (more, message) => {
   expect(check(more).findings[0]?.message).toContain(message)
@@ -62,7 +70,7 @@ test('notifications count after the action in progress, around a failed demote a
   const { margins } = check(
     'ms m db meta notify=true\nop_defaults timeout=7s\nrsc_ticket k t: m:Master loss-policy=demote',
   )
-  expect(margins[0]?.terms.map(one => one.ms / 1000)).toEqual([7, 50, 7, 7, 15, 7, 7, 40, 7, 60, 4.182])
+  expect(margins[0]?.terms.map(one => one.ms / 1000)).toEqual([7, 50, 7, 7, 15, 7, 7, 40, 7, 60, 37.637])
 })
 
 const deadMan = 'clone c fs\nrsc_ticket k t: c loss-policy=fence'
@@ -71,7 +79,6 @@ test.each([
   ['a device that one node may not use', `${deadMan}\nlocation l ipmi -inf: n1`, ['n1']],
   ['a node without a device', `node 3: n3\nrsc_ticket k t: fs loss-policy=fence`, ['n3']],
   ['a device that all nodes may use', deadMan, []],
-  ['a node that is spared', `${deadMan}\nlocation l ipmi -inf: n1\nlocation m c -inf: n2`, []],
 ])('loss-policy=fence with %s', (_, more, unfenceable) => {
   const { margins, findings } = check(more)
   expect(margins[0]?.unfenceable).toEqual(unfenceable)

@@ -1,6 +1,7 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { type BoothConf, longestName } from '../../formats/booth/booth-conf.ts'
 import { formatTime, renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
+import { isLoopback } from '../../runtime/control/metrics-server.ts'
 
 /** Keys that tickets do not inherit from `__defaults__`. */
 const notInherited = ['renewal-freq', 'acquire-after', 'before-acquire-handler', 'attr-prereq']
@@ -12,6 +13,14 @@ export function advise(conf: BoothConf): Diagnostic[] {
   const warn = (span: Span, message: string, hint: string, code = 'BC003') =>
     diagnostics.push({ severity: 'warning', code, message, file: conf.file, span, hint })
   adviseMembers(conf, warn)
+  const remote = conf.members.find(one => !isLoopback(one.ip ?? ''))
+  if (remote && conf.authfile === undefined)
+    warn(
+      remote.at,
+      'there is no key, so a Muster member refuses this file unless it has --tls or --plaintext',
+      'authfile = /etc/booth/authkey',
+      'BC004',
+    )
   for (const name of notInherited) {
     const given = conf.defaults.written.get(name)
     if (given) warn(given.at, `tickets do not inherit \`${name}\` from \`__defaults__\``, 'set it for each ticket')
@@ -21,16 +30,13 @@ export function advise(conf: BoothConf): Diagnostic[] {
   return diagnostics
 }
 
-/** The assumptions of the file that only the sites' CIBs can confirm. */
+/** What only the sites' CIBs can show. */
 export function assumptionsOf({ tickets }: BoothConf): string[] {
-  return tickets
-    .filter(one => !one.manual)
-    .map(
-      ({ name, acquireAfter }) =>
-        `a site that loses ticket ${name} involuntarily has ${acquireAfter / 1000} s (acquire-after) to stop its resources. ` +
-        'If a stop can fail or take longer, only loss-policy=fence, with fencing within that time, keeps them from running at two sites. ' +
-        'Name a CIB as well to compute the time',
-    )
+  if (tickets.every(one => one.manual)) return []
+  return [
+    'when a lease has ended, the other sites wait for acquire-after, or for as long as the CIB of the former owner needs to stop. ' +
+      'Name a CIB as well to see that time. boothd waits only for acquire-after',
+  ]
 }
 
 type Warn = (span: Span, message: string, hint: string, code?: string) => void
@@ -59,7 +65,7 @@ function adviseMembers({ members, port, spans }: BoothConf, warn: Warn): void {
 }
 
 function adviseTicket(ticket: TicketConf, warn: Warn): void {
-  const { name, written, expire, acquireAfter, manual, at } = ticket
+  const { name, written, expire, manual, at } = ticket
   const key = (of: string) => written.get(of)
   const [mode, weights, renewal, lease] = [key('mode'), key('weights'), key('renewal-freq'), key('expire')]
   if (mode && !/^(manual|auto|automatic)$/i.test(mode.value))
@@ -74,17 +80,10 @@ function adviseTicket(ticket: TicketConf, warn: Warn): void {
       'expire = 2147483 at most',
     )
   if (name === '__defaults__' || manual) return
-  if (renewal && renewalOf(ticket) >= expire)
+  if (renewal && renewalOf(ticket) >= (expire * 5) / 6)
     warn(
       renewal.at,
-      'the ticket expires before it is renewed, and moves each time',
+      'the ticket can expire before it is renewed, so a Muster member refuses this',
       `renewal-freq = ${formatTime(expire / 2)}`,
-    )
-  else if (acquireAfter === 0)
-    warn(
-      key('acquire-after')?.at ?? at,
-      `${name} may be taken over while the site that lost it is still stopping its resources`,
-      `acquire-after = ${formatTime(renewalOf(ticket))}, or as long as stopping takes, if that is longer`,
-      'BC004',
     )
 }

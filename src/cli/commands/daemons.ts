@@ -65,7 +65,7 @@ const runNode: Verb = daemon(
   .addOption(
     new Option(
       '--ticket-command <command>',
-      'the command that receives ticket changes (default: crm_ticket)',
+      'the command that receives ticket changes (default: the installed Muster node, else crm_ticket)',
     ).conflicts('cib'),
   )
   .addOption(
@@ -74,13 +74,14 @@ const runNode: Verb = daemon(
       'ticketCommand',
     ]),
   )
-  .option('--registry', 'never two owners of a ticket, if all members use this option')
-  .option('--wait-for-all', 'with --registry: a site without state takes no ticket until all sites have answered')
-  .option(
-    '--floating',
-    'with --registry: the member is a cluster resource, and its site keeps its tickets when it moves',
+  .addOption(
+    new Option('--booth-protocol', "speak booth's own protocol, beside boothd").conflicts(['registry', 'waitForAll']),
   )
-  .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
+  .option('--registry', "Muster's protocol (the default), also with a state folder from booth's")
+  .option('--wait-for-all', 'a member without state counts only when all sites have answered (the default)')
+  .option('--floating', 'the member is a cluster resource, and its site keeps its tickets when it moves')
+  .option('--plaintext', 'run without authfile and without TLS, also beyond loopback')
+  .option('--tls <folder>', 'use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .option('--replication <file>', 'what this site replicates and accepts, and its own values')
   .action(async options => {

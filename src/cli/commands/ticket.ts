@@ -33,6 +33,11 @@ export const ticket: Noun = new Noun('ticket', 'grant, revoke and list the ticke
       'take it from its owner, so that another site can get it',
       'muster ticket release shop',
     ),
+    confirm: new Verb(
+      'confirm <ticket>',
+      'confirm that the site which holds it is off, so that another site can get it',
+      'muster ticket confirm shop',
+    ),
     bid: new Verb('bid <ticket> <value>', "set this site's bid for it", 'muster ticket bid shop 100 --failback').option(
       '--failback',
       'take the ticket back from an owner with a lower bid',

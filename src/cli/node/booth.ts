@@ -5,7 +5,13 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
-import { type Listen, openMetrics, openWhenPossible, readListen } from '../../runtime/control/metrics-server.ts'
+import {
+  isLoopback,
+  type Listen,
+  openMetrics,
+  openWhenPossible,
+  readListen,
+} from '../../runtime/control/metrics-server.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import { realClock } from '../../runtime/host/clock.ts'
 import { setHeapPolicy } from '../../runtime/host/heap.ts'
@@ -13,7 +19,7 @@ import { nodeBehind } from '../../runtime/pacemaker-tools/installation.ts'
 import type { TlsSettings } from '../../runtime/ring/tls/links.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNodes } from '../../runtime/tickets/configure.ts'
-import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
+import { findCib, installedTarget } from '../../runtime/tickets/find-cib.ts'
 import { introduction } from '../../runtime/tickets/introduction.ts'
 import { type Member, startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../spec-loader/load.ts'
@@ -23,7 +29,6 @@ import { protectFromLoad } from '../shared/real-time.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
 import type { NodeOptions } from './options.ts'
-import { stopTimes } from './stop-times.ts'
 
 const misuse = 4
 
@@ -46,21 +51,22 @@ export async function run(options: NodeOptions): Promise<number> {
   if (typeof tls === 'string') return fail(tls)
   const machines = await generatedMachines(memberMachines)
   if (machines.size < memberMachines.length) return fail('there is no machine for tickets: npm run gen')
-  const command =
-    role === 'site' ? (options.ticketCommand ?? options.siteState ?? findCommand('crm_ticket')) : undefined
-  const { registry = false, floating = false, waitForAll: waitsForAll = false } = options
+  const { floating = false, boothProtocol = false } = options
+  const registry = !boothProtocol
+  const target =
+    role === 'site' ? (): string => options.ticketCommand ?? options.siteState ?? installedTarget() : undefined
   const { file, name = path.parse(file).name } = conf
-  const cib =
-    command === undefined ? undefined : findCib(command, { name, expiring: registry, clock: realClock, nodeBehind })
-  if (floating && !(registry && cib)) return fail("--floating needs --registry, and a site's cluster")
-  if (waitsForAll && !registry) return fail('--wait-for-all needs --registry')
+  const cib = target && findCib(target, { name, expiring: registry, clock: realClock, nodeBehind })
+  if (floating && !cib) return fail("--floating needs a site's cluster")
+  const exposed = whyExposed(conf, options)
+  if (exposed !== undefined) return fail(exposed)
   const keeps = registry ? 'Registry' : 'Booth'
   const mode = {
     keeps,
     reports: cib !== undefined,
     watches: cib?.().survey !== undefined,
     floating,
-    waitsForAll,
+    isChosen: options.registry === true,
   } as const
   const machineOf = (one: string): AnyMachine => machines.get(one) as AnyMachine
   try {
@@ -71,12 +77,6 @@ export async function run(options: NodeOptions): Promise<number> {
   }
   const log = logger(self, own.ip, options.json === true)
   protectFromLoad({}, log)
-  if (role === 'site' && command === undefined)
-    log(
-      'cib',
-      'crm_ticket is not in PATH, and neither --ticket-command nor --site-state is given: tickets are written to no CIB',
-      'warning',
-    )
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
   const control = options.control ?? controlPath(folder)
   try {
@@ -90,14 +90,14 @@ export async function run(options: NodeOptions): Promise<number> {
       machineOf,
       folder,
       log,
-      reread: () => reread(file),
+      reread: () => reread(options),
       drawIncarnation: () => randomInt(1, 2 ** 31),
       control,
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: ({ tickets }) => Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       services: [
-        boothServices(options, { self, key, command, folder }),
-        member => (cib ? [introduction(member, cib, path.resolve(control)), stopTimes(member, cib, folder)] : []),
+        boothServices(options, { self, key, command: target?.(), folder }),
+        member => (cib ? [introduction(member, cib, path.resolve(control))] : []),
         member => metricsServer(member, metrics),
       ],
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
@@ -142,9 +142,20 @@ function ownMember({ file, members }: BoothConf, position: number | undefined): 
     : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
 }
 
-async function reread(file: string): Promise<{ readonly conf: BoothConf; readonly key: Uint8Array | undefined }> {
-  const { conf, errors } = await resolveBooth(file)
+/** Without a key, any host could revoke a ticket or claim it. */
+function whyExposed(conf: BoothConf, { tls, plaintext }: NodeOptions): string | undefined {
+  const remote = conf.members.find(one => !isLoopback(one.ip ?? ''))
+  if (!remote || conf.authfile !== undefined || tls !== undefined || plaintext) return undefined
+  return `${conf.file}:${remote.at.line}: ${remote.address} is beyond loopback, and there is no key. Add \`authfile\` at all members, or give --tls or --plaintext`
+}
+
+async function reread(
+  options: NodeOptions,
+): Promise<{ readonly conf: BoothConf; readonly key: Uint8Array | undefined }> {
+  const { conf, errors } = await resolveBooth(options.config)
   if (!conf) throw new Error(errors.trimEnd())
+  const exposed = whyExposed(conf, options)
+  if (exposed !== undefined) throw new Error(exposed)
   return { conf, key: keyOf(conf) }
 }
 
@@ -162,9 +173,9 @@ function fail(message: string): number {
 
 /** Returns the settings for `--tls`, or an error message. */
 function tlsOf(conf: BoothConf, options: NodeOptions): TlsSettings | string | undefined {
-  const { tls, tlsPort, registry } = options
+  const { tls, tlsPort, boothProtocol } = options
   if (tls === undefined) return tlsPort === undefined ? undefined : '--tls-port requires --tls'
-  if (!registry) return '--tls requires --registry: boothd does not speak TLS'
+  if (boothProtocol) return '--tls does not work with --booth-protocol: boothd does not speak TLS'
   const port = tlsPort ?? conf.port + 1
   if (port < 1 || port > 65_535 || port === conf.port)
     return `--tls-port: expected 1 to 65535 except ${conf.port}, which booth's clients use`

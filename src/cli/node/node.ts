@@ -50,6 +50,8 @@ const misuse = 4
 const boothFlags = [
   ['floating', '--floating'],
   ['waitForAll', '--wait-for-all'],
+  ['boothProtocol', '--booth-protocol'],
+  ['plaintext', '--plaintext'],
   ['tls', '--tls'],
   ['tlsPort', '--tls-port'],
   ['replication', '--replication'],

@@ -37,6 +37,8 @@ export interface NodeOptions {
   readonly floating?: boolean
   /** For a booth.conf: a site without state waits until all sites have answered. */
   readonly waitForAll?: boolean
+  readonly boothProtocol?: boolean
+  readonly plaintext?: boolean
   /** For a booth.conf: the folder with the member's certificates. */
   readonly tls?: string
   readonly tlsPort?: number

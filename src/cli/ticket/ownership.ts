@@ -2,7 +2,8 @@ import { printOwner } from '../../report/status-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { SiteTicket } from '../../runtime/resources/tickets/by-hand.ts'
 import { grantWarning } from '../../runtime/resources/tickets/warnings.ts'
-import type { Answer, TicketStatus } from '../../runtime/tickets/ticket.ts'
+import type { TicketStatus } from '../../runtime/tickets/status.ts'
+import type { Answer } from '../../runtime/tickets/ticket.ts'
 import { agrees, isInteractive } from '../shared/questions.ts'
 import type { Action, Ask, Outcome } from './action.ts'
 
@@ -14,8 +15,8 @@ export const list: Action = async (_operands, _options, ask) => {
   return { answer, lines, done: true }
 }
 
-function leaseText({ leader, expires, manual }: TicketStatus): string {
-  if (leader === null || !expires || manual) return ''
+function leaseText({ leader, expires, manual, heldBy }: TicketStatus): string {
+  if (leader === null || !expires || manual || heldBy) return ''
   return `; the lease ends in ${Math.max(0, Math.round((expires - Date.now()) / 1000))} s, unless it is renewed`
 }
 
@@ -71,6 +72,9 @@ async function acceptsFencing(ticket: string, nodes: readonly string[]): Promise
 export const release: Action = async ([ticket = ''], _options, ask) =>
   outcomeOf(ticket, await ask({ do: 'ticket-release', ticket }))
 
+export const confirm: Action = async ([ticket = ''], _options, ask) =>
+  outcomeOf(ticket, await ask({ do: 'ticket-confirm', ticket }))
+
 export const forceMembers: Action = async ([ticket = ''], _options, ask) =>
   outcomeOf(ticket, await ask({ do: 'ticket-force-members', ticket }))
 
@@ -78,6 +82,10 @@ const resultMessages: Readonly<Record<string, string>> = {
   Success: 'done',
   More: 'requested; the election has no result yet. muster status names the members that do not answer',
   Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
+  NoCluster: "pending: this site's cluster does not answer, or has no quorum. It is granted once that is up",
+  NotWritten: "this site owns it, but the grant has not reached its cluster yet. The member's log says why",
+  HoldEnded: 'no other member keeps a hold. Another site can get it when the promises to the former owner have run out',
+  HoldRemains: 'a member has not confirmed the end of the hold. Repeat the command, unless the ticket has a new owner',
   Revoking: 'not revoked yet: the revoke completes when its resources have stopped and a majority knows',
   OnStandby: 'not revoked: it is on standby, and its resources have not stopped yet. Repeat the command',
   StillActive: 'revoked, but its resources have not stopped yet',
@@ -101,5 +109,5 @@ export function outcomeOf(ticket: string, answer: Answer): Outcome {
   const { result, owner, cause, unchanged } = answer
   if (unchanged) return { answer, lines: [`${ticket}: ${unchangedMembers}`], done: true }
   const line = `${ticket}: ${resultMessages[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`
-  return { answer, lines: [line], done: ['Success', 'Idle', 'Released'].includes(result) }
+  return { answer, lines: [line], done: ['Success', 'Idle', 'Released', 'HoldEnded'].includes(result) }
 }

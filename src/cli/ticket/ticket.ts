@@ -1,11 +1,11 @@
 import { refuse } from '../shared/refuse.ts'
 import type { TicketOptions } from './action.ts'
-import { forceMembers, grant, list, release, revoke, unmanage } from './ownership.ts'
+import { confirm, forceMembers, grant, list, release, revoke, unmanage } from './ownership.ts'
 import { replicate } from './replicate.ts'
 import { attribute, bid } from './settings.ts'
 import { siteAt } from './site.ts'
 
-const actions = { list, grant, revoke, release, unmanage, bid, attribute, replicate, forceMembers }
+const actions = { list, grant, revoke, release, confirm, unmanage, bid, attribute, replicate, forceMembers }
 
 export type ActionName = keyof typeof actions
 

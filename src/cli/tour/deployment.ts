@@ -81,7 +81,7 @@ export async function prepareDeployment(folder: string, rebooted: (id: NodeId) =
     ),
     booth: homes.map((home, i) =>
       createProcess(
-        { id: i + 1, config: booth, more: ['--registry', ...(home === undefined ? [] : ['--site-state', home])] },
+        { id: i + 1, config: booth, more: home === undefined ? [] : ['--site-state', home] },
         `booth-${i + 1}`,
       ),
     ),
@@ -109,7 +109,6 @@ ticket = "shop"
   expire = 6000ms
   timeout = 300ms
   retries = 3
-  acquire-after = 500ms
 `
 }
 

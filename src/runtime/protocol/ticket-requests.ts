@@ -8,6 +8,9 @@ export const ticketVerbs = {
   'ticket-grant': { ticket, immediate: optional(flag) },
   'ticket-revoke': { ticket },
   'ticket-release': { ticket },
+  'ticket-confirm': { ticket },
+  /** A cluster node asks its member before a change of the CIB of `epoch`. `time` is in milliseconds. */
+  'ticket-consent': { ticket, time: integer(0, 2 ** 31 - 1), holds: flag, epoch: integer(0, 2 ** 53 - 1) },
   'ticket-force-members': { ticket },
   'ticket-bid': { ticket, value: nullable(integer(0, 2 ** 31 - 1)), failback: optional(flag) },
   'ticket-attributes': { ticket },

@@ -15,11 +15,13 @@ export const stableRingMs = 15_000
 /** The time that it may take if members save or plan slowly. */
 export const slowMembersMs = 180_000
 
-/**
- * How long a request waits for the ring, in milliseconds. The loss of a node takes the token timeout to detect and the consensus timeout to
- * agree on, and the loss of another node meanwhile can repeat both.
- */
-export function patienceOf(node: Node): number {
+/** The loss of a node takes the token timeout to detect, and the consensus timeout to agree on. */
+export function ringChangeMs(node: Node): number {
   const totem = timeoutsOf(node)
-  return stableRingMs + (totem ? 2 * (totem.token + totem.consensus) : 0)
+  return totem ? totem.token + totem.consensus : 0
+}
+
+/** How long a request waits for the ring, in milliseconds. Another node may be lost while the ring changes. */
+export function patienceOf(node: Node): number {
+  return stableRingMs + 2 * ringChangeMs(node)
 }

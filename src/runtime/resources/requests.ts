@@ -23,7 +23,7 @@ import { quorumAdvice } from '../protocol/operator-requests.ts'
 import type { Request, ResourceRequest } from '../protocol/request.ts'
 import { awaitsOperator, outdatedNotes, rivalNotes } from './authority.ts'
 import { parsed } from './cib/changes.ts'
-import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
+import { type Consent, createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { wantedCibNotes } from './introductions.ts'
@@ -50,6 +50,7 @@ export interface RequestsOptions {
   /** How long a request waits for the ring, in milliseconds. */
   readonly patience: () => number
   readonly checkCost?: CostCheck
+  readonly consent?: Consent
   /** Called with each new CIB, before it is sent. */
   readonly beforeChange?: (next: Cluster) => void
   /** The notes of the node's other services for the status. */
@@ -67,7 +68,7 @@ const unconfirmed = 'the request was not confirmed by all members, and may still
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
 export function createRequests(
-  { node, state, members, patience, checkCost, beforeChange, notes }: RequestsOptions,
+  { node, state, members, patience, checkCost, consent, beforeChange, notes }: RequestsOptions,
   context: ResourceContext,
 ): Requests {
   const { cluster, sendSignal, system } = context
@@ -86,6 +87,7 @@ export function createRequests(
       state,
       patience,
       checkCost,
+      consent,
       beforeChange,
       members: nodes,
       revise: edit => order('Revise', { edit }),

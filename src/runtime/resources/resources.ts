@@ -24,6 +24,7 @@ import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { attributeRequests } from './attributes.ts'
 import { authorityLog } from './authority.ts'
+import type { Consent } from './cib/editor.ts'
 import { cibHandlers } from './cib/handlers.ts'
 import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
@@ -119,7 +120,8 @@ export function createResources(options: ResourcesOptions): Resources {
   const heirs = heirsRecord(records, options.starts ?? 0, context)
   const running = jobs(context, inherited)
   const attributes = attributeRequests(options, context)
-  const requests = createRequests({ ...options, beforeChange: attributes.revealFor }, context)
+  const consent: Consent = (next, epoch) => tickets.consent(next, epoch)
+  const requests = createRequests({ ...options, consent, beforeChange: attributes.revealFor }, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const tickets = ticketRequests(options, context, requests.order)

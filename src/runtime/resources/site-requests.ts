@@ -3,12 +3,16 @@ import { same } from '../../core/value.ts'
 import { propertiesIn } from '../../formats/cib/ticket-properties.ts'
 import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
+import { epochOf } from './cib/export.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import type { RequestsOptions } from './requests.ts'
+import { isIdle } from './status.ts'
+import { stopNeeds } from './tickets/stop-needs.ts'
 
-/** Reports the state of the site to the ticket member on this machine. The cost does not grow with the number of resources. */
+/** Reports the state of the site to the ticket member on this machine. */
 export function siteRequests({ node, state, members }: RequestsOptions): Handlers {
+  const needsOf = stopNeeds(node)
   return {
     'resources-site': () => {
       const controller = machineState(node, state(), 'Controller')
@@ -30,7 +34,15 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       const byHand = [...(machineState(node, state(), 'Leases')?.grants ?? [])].flatMap(([ticket, { leased }]) =>
         leased ? [] : ticket,
       )
+      const replicator = machineState(node, state(), 'Replicator')
+      const loaded = replicator?.loaded.at(0)
+      // The CIB of a partition that may not act can be an outdated one.
+      const isCurrent =
+        synchronized && (controller.quorate || policy === 'Ignore') && loaded !== undefined && !replicator?.wantsCib
       return {
+        ...(isCurrent && {
+          measured: { needs: Object.fromEntries(needsOf(cluster)), epoch: epochOf(loaded), isIdle: isIdle(controller) },
+        }),
         partition,
         synchronized,
         grants,

@@ -42,7 +42,6 @@ import { lockNotes } from './shutdown-locks.ts'
 import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { diskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
-import { ticketNotes } from './ticket-notes.ts'
 import { timeZoneNotes } from './time-zone.ts'
 import { unsupportedNotes } from './unsupported.ts'
 import { upgradeNotes, versionNotes } from './versions.ts'
@@ -170,7 +169,6 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...deletionNotes(cib, resources),
       ...lockNotes(controller),
       ...storageNotes(controller),
-      ...ticketNotes(cib, resources),
       ...timeZoneNotes(controller),
       ...(phase === 'Acting' && lacksQuorum(cib) ? quorumNotes(quorumInfo(node, state), absent) : []),
       ...watchdogNotes(node, state),

@@ -1,5 +1,6 @@
 import type { Partition } from '../../../gen/ticket/candidacy.ts'
 import type { Shutdown, WriteOutcome } from '../../../gen/ticket/cib-writer.ts'
+import type { StopNeed } from '../../../gen/ticket/messages.ts'
 
 /** The state of one ticket that a site writes to its CIB. */
 export interface Grant {
@@ -23,6 +24,13 @@ export interface Survey {
   readonly synchronized?: boolean
   /** The granted tickets, each with the milliseconds left of its lease if the cluster reports them. */
   readonly grants: Readonly<Record<string, number | null>>
+  /** The fields of `SiteMeasured`, with a need for each ticket that resources depend on. It is absent if the CIB may be outdated. */
+  readonly measured?: {
+    readonly needs: Readonly<Record<string, StopNeed>>
+    readonly epoch: number
+    readonly isIdle: boolean
+    readonly outlivesMember?: boolean
+  }
   /** The cluster properties that `store` has set. */
   readonly properties: Readonly<Record<string, string>>
 }
@@ -35,8 +43,6 @@ export interface Cib {
   /** boothd keeps the attributes of a site in the ticket's state, so either can take over from the other. */
   readonly attributes?: (ticket: string) => Promise<readonly (readonly [string, string])[]>
   readonly setAttribute?: (ticket: string, name: string, value: string | undefined) => Promise<void>
-  /** The text of the CIB's configuration. */
-  readonly configuration?: () => Promise<string>
   readonly survey?: () => Promise<Survey>
   /** Reads the node's shutdown record for this ticket, unless the node has started again since. */
   readonly shutdown?: (ticket: string) => Shutdown | null

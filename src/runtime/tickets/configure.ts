@@ -13,10 +13,11 @@ export interface Mode {
   readonly keeps: ProtocolMode
   /** The member has a cluster to write to. */
   readonly reports: boolean
-  /** That cluster reports its membership. */
+  /** That cluster reports its membership, and how long it needs to stop. */
   readonly watches: boolean
   readonly floating: boolean
-  readonly waitsForAll?: boolean
+  /** The operator has named the protocol, so the stored state may be that of booth's. */
+  readonly isChosen?: boolean
 }
 
 /** The machines of the stacks in `spec/ticket/stacks.mu`. */
@@ -60,9 +61,11 @@ export function ticketNode(
   conf: BoothConf,
   ticket: TicketConf,
   self: NodeId,
-  { keeps, reports, watches, floating, waitsForAll = false }: Mode,
+  { keeps, reports, watches, floating }: Mode,
 ): { readonly node: Node } | { readonly refused: readonly string[] } {
   const { expire, timeout, retries, acquireAfter, manual } = ticket
+  if (reports && !watches && !manual && !ticket.written.has('acquire-after'))
+    return { refused: [`--ticket-command shows no CIB, so acquire-after must give the time to stop the resources`] }
   const renewalFreq = renewalOf(ticket)
   const common = { ...memberFields(conf, ticket), renewalFreq, timeout, retries, reports, floating }
   const prerequisites = new List(
@@ -81,6 +84,7 @@ export function ticketNode(
             keeps,
             recheck: Math.ceil(timeout / 8),
             assisted: true,
+            measures: watches,
           },
         }),
     Candidacy: {
@@ -91,6 +95,7 @@ export function ticketNode(
       watches: watches && keeps === 'Registry',
       floating,
       reportLife: 3 * surveyMs,
+      longestStop: keeps === 'Booth' ? acquireAfter : null,
     },
     Forwarder: { timeout, retries: keeps === 'Registry' ? retries : 0 },
     TicketWriter: { enabled: reports, reads: !floating, leased: !manual, patience: expire },
@@ -99,7 +104,6 @@ export function ticketNode(
       busyInterval: timeout,
       idleInterval: Math.min(60_000, renewalFreq),
       storesInCluster: floating,
-      waitsForAll,
     },
   }
   const machines = Object.keys(configs).map(machineOf)

@@ -1,5 +1,6 @@
-import { accessSync, constants, statSync } from 'node:fs'
+import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { systemFolders } from '../control/state-folder.ts'
 import { realSystem } from '../daemon/system.ts'
 import type { Cib } from './cib.ts'
 import { commandCib } from './command-cib.ts'
@@ -11,14 +12,23 @@ interface FindOptions extends PacemakerOptions {
   readonly nodeBehind?: (command: string) => string | undefined
 }
 
+/**
+ * The target of a member that names none: the installed Muster node if it has ever run, and otherwise Pacemaker's tool. If there is
+ * neither, the member waits for that node.
+ */
+export function installedTarget(): string {
+  const hasNode = existsSync(path.join(systemFolders.node, 'tools'))
+  return (hasNode ? undefined : findCommand('crm_ticket')) ?? systemFolders.node
+}
+
 /** Resolves the target of tickets at each call: it names a command, or else the state folder of a node, which need not exist yet. */
-export function findCib(target: string, options: FindOptions): () => Cib {
-  const node = nodeCib(target, realSystem)
+export function findCib(targetOf: () => string, options: FindOptions): () => Cib {
   let pacemaker: Cib | undefined
   return () => {
+    const target = targetOf()
     const found = statSync(target, { throwIfNoEntry: false })
     const command = found?.isDirectory() ? undefined : target.includes('/') ? found && target : findCommand(target)
-    if (command === undefined) return node
+    if (command === undefined) return nodeCib(target, realSystem)
     const socket = options.nodeBehind?.(command)
     if (socket !== undefined) return nodeCib(path.dirname(socket), realSystem, socket)
     const beside = (name: string): boolean => isExecutable(path.join(path.dirname(command), name))

@@ -18,7 +18,7 @@ import { type Network, type NetworkOptions, openNetwork } from './network.ts'
 import { planReload } from './reload.ts'
 import { type RequestOptions, ticketRequests } from './requests.ts'
 import { watchSite } from './site.ts'
-import type { TicketStatus } from './ticket.ts'
+import type { TicketStatus } from './status.ts'
 import { type TicketHostOptions, type TicketHosts, ticketHosts } from './ticket-hosts.ts'
 import { viewOf } from './view.ts'
 
@@ -35,13 +35,6 @@ export interface Member extends Pick<Network, 'traffic' | 'configuration'>, Pick
   readonly conf: () => BoothConf
 }
 
-/** Times are in milliseconds. `smallest` is the smallest safe value, or null if there is none. */
-export type ShortAcquireAfter = {
-  readonly ticket: string
-  readonly acquireAfter: number
-  readonly smallest: number | null
-}
-
 export interface MemberStatus {
   readonly node: NodeId
   readonly address: string
@@ -50,10 +43,8 @@ export interface MemberStatus {
   readonly tickets: readonly TicketStatus[]
   /** The settings that the last reload found changed, and could not apply. */
   readonly needsRestart?: readonly string[]
-  /** For a site of a registry: whether it has `--wait-for-all`. */
-  readonly waitForAll?: boolean
-  /** The tickets whose `acquire-after` does not cover the stop of their resources at this site. */
-  readonly shortAcquireAfter?: readonly ShortAcquireAfter[]
+  /** A site of a registry waits for all sites while it has no state. */
+  readonly waitForAll?: true
   /** With TLS: the other members. */
   readonly tls?: readonly { readonly address: string; readonly connected: boolean }[]
   /** The latest result for each ticket and site. */
@@ -117,7 +108,7 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
         uptime: Math.round(clock.now() - started),
         tickets: [...tickets.values()].map(one => one.status()),
         ...(needsRestart.length > 0 && { needsRestart }),
-        ...(options.registry && options.isSite && { waitForAll: options.mode.waitsForAll === true }),
+        ...(options.registry && options.isSite && { waitForAll: true }),
       }),
       metrics: () => ticketMetrics([...tickets.values()].map(one => one.status())),
       reload: () =>

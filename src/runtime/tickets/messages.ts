@@ -12,13 +12,15 @@ const commands = {
 const requests = { OfHeartbeat: 'HrtB', OfUpdate: 'UpdE', OfRevoke: 'Revk' } as const
 const reasons = { Admin: 'Admn', TicketLost: 'TLst', Reacquire: 'Racq', StepDown: 'Spdn' } as const
 const refusals = { TermOutdated: 'TOdt', TermStillValid: 'TVld', YouOutdated: 'Outd' } as const
-const forwarded = { ToRevoke: 'Revk', ToRelease: 'Rels' } as const
+const forwarded = { ToRevoke: 'Revk', ToRelease: 'Rels', ToEndHold: 'Off!' } as const
 const progresses = { Accepted: 'More', Completed: 'Done', NotOwner: 'Redr', Unwanted: 'NoTk' } as const
 /**
  * Muster's extensions use fields that boothd ignores. `blank` is the reason of an Ack; `drained`, `vacant` and `lastOwned` are options.
  * An offer (registry only) has its value in the validity field, and `B003` or `F003` (fail-back) with its node count as the result.
  */
 const blank = 'Blnk'
+/** The reasons of a Heartbeat that asks for a hold or ends one, and of an Ack that confirms one. Release 0.7.0 ignores them. */
+const [hold, free, blankHold] = ['Hold', 'Free', 'BHld']
 /** The reason of a MyIndex that has `lastOwned` in place of the validity. Earlier releases ignore that, since it names no leader. */
 const wasOwned = 'Ownd'
 /** Added to `lastOwned`, which begins at -1, since 0 means that it is absent. */
@@ -58,6 +60,8 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
       (kind === 'MyIndex'
         ? { reason: wasOwned, validFor: Math.min(noOne, fields.lastOwned) }
         : { options: Math.min(noOne, fields.lastOwned + ownedOffset) })),
+    ...(fields.holds === true && { reason: fields.blank ? blankHold : hold }),
+    ...(fields.holds === false && kind === 'Heartbeat' && { reason: free }),
     ...(fields.incarnation ? { result: codeOf(Number(fields.incarnation)) } : {}),
     ...(fields.command !== undefined && { request: forwarded[fields.command as keyof typeof forwarded] }),
     ...(fields.progress !== undefined && { result: progresses[fields.progress as keyof typeof progresses] }),
@@ -73,7 +77,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
     reason: kind === 'Revoke' ? 'Admn' : fields.blank ? blank : (reasons[fields.reason as keyof typeof reasons] ?? ''),
     result: refusals[fields.result as keyof typeof refusals] ?? '',
     term: Math.min(noOne, Math.max(0, Number(fields.term ?? 0))),
-    validFor: fractions ? valid : Math.floor(valid / 1000),
+    validFor: Math.min(noOne, fractions ? valid : Math.floor(valid / 1000)),
     ...extensions,
   }
 }
@@ -92,6 +96,7 @@ export function fromDatagram(
     : null
   const command = keyOf(forwarded, request)
   const incarnation = incarnationIn(result)
+  const holds = reason === hold || reason === blankHold
   switch (keyOf(commands, cmd)) {
     case 'Forward':
       return command ? rec({ kind: 'Forward', command, term }) : { refused: 'it forwards no command' }
@@ -115,7 +120,14 @@ export function fromDatagram(
       return rec({ kind: 'VoteFor', leader, term, offer, incarnation })
     case 'Heartbeat':
       if (leader !== from) return { refused: 'it speaks for another leader' }
-      return rec({ kind: 'Heartbeat', term, validFor, round: options, incarnation })
+      return rec({
+        kind: 'Heartbeat',
+        term,
+        validFor,
+        round: options,
+        incarnation,
+        holds: holds || (reason === free ? false : null),
+      })
     case 'Update':
       if (leader !== from) return { refused: 'it speaks for another leader' }
       return rec({ kind: 'Update', term, validFor })
@@ -124,7 +136,16 @@ export function fromDatagram(
     case 'Ack': {
       const acknowledged = keyOf(requests, request)
       return acknowledged
-        ? rec({ kind: 'Ack', request: acknowledged, leader, term, round: options, blank: reason === blank, offer })
+        ? rec({
+            kind: 'Ack',
+            request: acknowledged,
+            leader,
+            term,
+            round: options,
+            blank: reason === blank || reason === blankHold,
+            offer,
+            holds,
+          })
         : { refused: 'it answers nothing' }
     }
     case 'Rejected': {

@@ -1,5 +1,5 @@
 import { gauge, printMetrics, type Sample } from '../control/metrics.ts'
-import type { TicketStatus } from './ticket.ts'
+import type { TicketStatus } from './status.ts'
 
 /** A member's lines for Prometheus. */
 export function ticketMetrics(tickets: readonly TicketStatus[]): string {
@@ -15,6 +15,16 @@ export function ticketMetrics(tickets: readonly TicketStatus[]): string {
       'muster_ticket_granted',
       'Whether this site has the ticket.',
       each(one => one.granted),
+    ),
+    gauge(
+      'muster_ticket_held',
+      'Whether a site holds the ticket, as in maintenance mode. It does not fail over meanwhile.',
+      each(one => one.heldBy !== null),
+    ),
+    gauge(
+      'muster_ticket_acquire_after_short',
+      "Whether this site's CIB needs more than acquire-after, which booth's protocol cannot cover.",
+      each(one => one.isUncovered),
     ),
     gauge(
       'muster_ticket_member_silent',

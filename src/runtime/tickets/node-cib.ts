@@ -39,7 +39,6 @@ export function nodeCib(
   }
 
   return {
-    configuration: async () => ((await ask(control, { do: 'cib' }, timeoutMs)) as { readonly xml: string }).xml,
     survey: async () => {
       const { partition, byHand: _, ...rest } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
       const { members, configured, quorate, fencing, needsQuorum, maintenance } = partition

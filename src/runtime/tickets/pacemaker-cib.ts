@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import path from 'node:path'
+import { canRun } from '../../../gen/ticket/candidacy.ts'
 import { statusIsComplete } from '../../../gen/ticket/cib-writer.ts'
 import { rec } from '../../core/value.ts'
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
@@ -60,11 +61,23 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
     return /\bS_[A-Z_]+\b/.exec(await tool('crmadmin', '--status', coordinator))?.[0] ?? ''
   }
 
+  async function ringChangeMs(): Promise<number> {
+    const keys = ['token', 'consensus'].map(name => `runtime.config.totem.${name}`)
+    const values = [...(await outputOf('corosync-cmapctl', ['-g', ...keys])).matchAll(/= (\d+)$/gm)]
+    return values.reduce((sum, [, ms]) => sum + Number(ms), 0)
+  }
+
   return {
     ...commandCib(command, name),
-    survey: async () => (await status()).surveyOf(await tool('cibadmin', '--query'), clock.wall(), inFile),
-    configuration: () =>
-      tool('cibadmin', '--query', '--xpath', '/cib/configuration').then(text => `<cib>${text}</cib>`),
+    survey: async () => {
+      const { surveyOf, needsIn } = await status()
+      const xml = await tool('cibadmin', '--query')
+      const survey = surveyOf(xml, clock.wall(), inFile)
+      const isRing = survey.partition.configured.size > 1 && !inFile
+      const needs = needsIn(xml, clock.wall(), isRing ? await ringChangeMs() : 0)
+      const measured = { needs, epoch: 0, isIdle: true, outlivesMember: isRing }
+      return canRun(survey.partition) ? { ...survey, measured } : survey
+    },
     store: (property, value) =>
       tool('crm_attribute', '--type', 'crm_config', '--set-name', propertySet, '--name', property, '--update', value),
     write: async (ticket, grant) => {

@@ -97,7 +97,7 @@ function unsafeText(step: UnsafeStep, ticket: string, handOver: string, nameOf: 
     .with(
       { kind: 'SeveralAtOnce' },
       ({ changed: ids }) =>
-        `it adds or removes ${names(ids)} at once, which allows two majorities without --registry. Change one of them, at all members, and then the next`,
+        `it adds or removes ${names(ids)} at once, which allows two majorities in booth's protocol. Change one of them, at all members, and then the next`,
     )
     .exhaustive()
 }

@@ -1,4 +1,5 @@
-import type { Json } from '../../core/json.ts'
+import { type LongPromise, LongPromiseShape } from '../../../gen/ticket/messages.ts'
+import { decode, encode, type Json } from '../../core/json.ts'
 import { decodeAgreement, encodeAgreement } from './members/statements.ts'
 import type { TicketView } from './view.ts'
 
@@ -16,6 +17,8 @@ export interface Settings {
   readonly granted?: true
   /** The `Agreement` on the members of the registry, or null while there is none. Earlier releases leave it out. */
   readonly members?: Json
+  /** The `LongPromise` to another site. */
+  readonly promise?: Json
 }
 
 export const largestBid: number = 2 ** 31 - 1
@@ -37,6 +40,7 @@ export function printSettings(view: TicketView): string {
     ...(!manual && !revoked && (owners.length > 0 || vacant || phase === 'Candidate') && { inUse: true }),
     ...(!revoked && lastOwned >= 0 && { lastOwned }),
     ...(manual && granted && { granted }),
+    ...(view.promise && { promise: encode(LongPromiseShape, view.promise) }),
   }
   if (agreement.version > 0) return JSON.stringify({ ...settings, members: encodeAgreement(agreement) })
   return JSON.stringify(settings.inUse || revoked ? { ...settings, members: null } : settings)
@@ -46,7 +50,7 @@ export function printSettings(view: TicketView): string {
 export function readSettings(text = '{}'): Settings {
   const read: unknown = JSON.parse(text)
   if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')
-  const { bid, attributes, revoked, revoking, inUse, lastOwned, granted, members } = read as Record<
+  const { bid, attributes, revoked, revoking, inUse, lastOwned, granted, members, promise } = read as Record<
     keyof Settings,
     never
   >
@@ -64,7 +68,13 @@ export function readSettings(text = '{}'): Settings {
     lastOwned: lastOwned !== undefined && !isCount(lastOwned),
     granted: granted !== undefined && granted !== true,
     members: members !== undefined && members !== null && !decodeAgreement(members),
+    promise: promise !== undefined && !decodePromise(promise),
   }).find(([, is]) => is)
   if (wrong) throw new Error(`its field ${wrong[0]} is not valid`)
   return read
+}
+
+export function decodePromise(json: unknown): LongPromise | null {
+  const read = decode(LongPromiseShape, json)
+  return 'value' in read ? (read.value as LongPromise) : null
 }

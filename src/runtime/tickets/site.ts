@@ -1,13 +1,14 @@
 import type { Agreement } from '../../../gen/ticket/members/lists.ts'
+import type { StopNeed } from '../../../gen/ticket/messages.ts'
 import { allowsTakeOver, type ClusterSurvey, type TakeOver } from '../../../gen/ticket/site-status.ts'
-import { mapOf, rec, same } from '../../core/value.ts'
+import { mapOf, rec, same, type Value } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Clock, every } from '../host/clock.ts'
 import { withReading } from '../host/readings.ts'
 import type { Cib, Survey } from './cib.ts'
 import { surveyMs } from './configure.ts'
 import { decodeAgreement } from './members/statements.ts'
-import { printSettings, propertyOf, readSettings, type Settings } from './settings.ts'
+import { decodePromise, printSettings, propertyOf, readSettings, type Settings } from './settings.ts'
 import { viewOf } from './view.ts'
 
 const retryMs = 100
@@ -27,7 +28,7 @@ export interface Site {
   readonly refresh: () => Promise<string | undefined>
 }
 
-/** Surveys the cluster for the machine `SiteSurvey`, while the member needs that. */
+/** Surveys the cluster: always for its need, and for the machine `SiteSurvey` while the member needs that. */
 export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): Site {
   const { clock } = daemon.system
   const hosts = new Map<string, ServedHost>()
@@ -36,6 +37,7 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
   let inheritance: Survey | undefined
   let [queue, queued]: [Promise<string | undefined>, boolean] = [Promise.resolve(undefined), false]
   let failure: string | undefined
+  const reported = new WeakMap<ServedHost, Value>()
 
   function reportSurvey(found: Survey | undefined): void {
     for (const [ticket, host] of hosts) {
@@ -45,16 +47,27 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
     }
   }
 
+  function reportNeed(ticket: string, host: ServedHost, { measured }: Survey): void {
+    if (!measured || viewOf(host).manual) return
+    const { needs, epoch, isIdle, outlivesMember = false } = measured
+    const { time, holds } = Object.hasOwn(needs, ticket) ? (needs[ticket] as StopNeed) : { time: 0, holds: false }
+    const signal = rec({ kind: 'SiteMeasured', need: rec({ time, holds }), epoch, isIdle, outlivesMember })
+    if (!same(signal, reported.get(host) ?? null)) host.sendSignal(signal)
+    reported.set(host, signal)
+  }
+
   async function runSurvey(): Promise<string | undefined> {
     queued = false
     // An election waits for its answer, even if the target of tickets has meanwhile become a command that gives none.
     const asked = [...hosts.values()].some(one => viewOf(one).candidacy.surveying)
-    if (!floating && !(cib().survey && [...hosts.values()].some(needsSurvey)) && !asked) return undefined
+    if (!floating && !cib().survey && !asked) return undefined
+    const report = floating || asked || [...hosts.values()].some(needsSurvey) ? reportSurvey : () => undefined
     let found: Survey | undefined
     let why: string | undefined
     try {
       found = await survey()
-      reportSurvey(found)
+      report(found)
+      for (const [ticket, host] of hosts) reportNeed(ticket, host, found)
       for (const [ticket, host] of floating ? hosts : []) {
         const [name, view] = [propertyOf(ticket), viewOf(host)]
         const text = printSettings(view)
@@ -62,9 +75,11 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
         if (!view.candidacy.principal) continue
         if (text !== (found.properties[name] ?? '{}')) await cib().store?.(name, text)
         if (!same(agreement, inCluster)) host.sendSignal(rec({ kind: 'AgreementStored', agreement }))
+        if (!same(view.promise, view.storedPromise))
+          host.sendSignal(rec({ kind: 'PromiseStored', promise: view.promise }))
       }
     } catch (error) {
-      if (!found) reportSurvey(undefined)
+      if (!found) report(undefined)
       why = (error as Error).message
     }
     if (why !== failure)
@@ -109,14 +124,13 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
         },
       ])
       const first = inheritance
-      if (!first) return
-      const settings = settingsIn(first, ticket)
+      const inherited = first && takeOver(ticket, first, settingsIn(first, ticket))
       let stored: string | undefined
       const observe = (): void => {
         const before = stored
-        stored = printSettings(viewOf(host))
-        if (before === undefined) host.sendSignal(takeOver(ticket, first, settings))
-        else if (stored !== before) clock.soon(() => void refresh())
+        stored = inherited ? printSettings(viewOf(host)) : ''
+        if (before === undefined && inherited) host.sendSignal(inherited)
+        if (stored !== before) clock.soon(() => void refresh())
       }
       host.serve([{ observe }])
     },
@@ -158,6 +172,7 @@ function takeOver(ticket: string, found: Survey, stored: Settings): TakeOver {
     inUse,
     lastOwned,
     granted,
+    promise: decodePromise(stored.promise),
   })
   return rec({ kind: 'TakeOver', survey: surveyFor(ticket, found), settings })
 }

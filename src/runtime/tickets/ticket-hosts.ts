@@ -37,6 +37,9 @@ export interface TicketHosts {
   readonly configure: (conf: BoothConf) => Promise<unknown>
 }
 
+const unchosen =
+  "it is from booth's protocol, which is no longer the default. Give --booth-protocol to keep that, or --registry to move all members to the default"
+
 export function ticketHosts(
   daemon: Assembly,
   network: Network,
@@ -61,9 +64,10 @@ export function ticketHosts(
       adapt: stored => {
         isUpgraded = predatesMemberLists(stored)
         const isManual = node.stack.machines[0]?.name === 'ManualTicket'
-        return isManual === 'ManualTicket' in stored
-          ? withCurrentTicket(stored)
-          : 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
+        if (isManual !== 'ManualTicket' in stored)
+          return 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
+        const current = withCurrentTicket(stored)
+        return current.Ticket?.spokeBooth && mode.keeps === 'Registry' && !mode.isChosen ? unchosen : current
       },
       ...(options.trace && (conf.tickets.length > 1 || !isFirstFile) && { trace: `${options.trace}.${file}` }),
       send: (to, message) => network.transport.send(to, ofTicket(name, message)),
@@ -94,6 +98,7 @@ export function ticketHosts(
       serveTicket(ticket, host, daemon, {
         ...options,
         floating,
+        measures: mode.watches,
         patience,
         addresses: network.addresses,
         site,

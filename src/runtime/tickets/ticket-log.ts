@@ -23,7 +23,8 @@ interface TicketLog {
 export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log: Log): TicketLog {
   let handlerFailure: string | undefined
   let obstacle: string | null = null
-  let [lastOwners, lastWrite, lastAwaited, lastExitBlocker] = ['', '', '', '']
+  let [lastOwners, lastWrite, lastAwaited, lastExitBlocker, lastHold] = ['', '', '', '', '']
+  let lastStopMs: number | undefined
 
   function obstacleText(one: Obstacle): string {
     switch (one.kind) {
@@ -39,6 +40,16 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
         return `attr-prereq ${one.name} is not met`
       case 'NoTaker':
         return 'no other site answers and would take it'
+      case 'ModesDiffer':
+        return 'a member has another protocol or mode. Beside boothd, give --booth-protocol; muster status names the member'
+      case 'StopsTooSlowly':
+        return one.need.holds
+          ? "a resource of the ticket is unmanaged here, and booth's protocol has no hold"
+          : `booth's protocol needs acquire-after = ${one.need.time / 1000} for this site's CIB, or shorter timeouts`
+      case 'NotFloating':
+        return 'Pacemaker would keep the grant if this machine failed, so a site of several nodes needs a floating member'
+      case 'SitesSilent':
+        return `${one.sites.items.map(nameOf).join(' and ')} does not answer, and may have it. If that site runs nothing, add --immediate`
     }
   }
 
@@ -58,7 +69,7 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
     if (sites !== '' && sites !== lastAwaited)
       log(
         'ticket',
-        `the grant waits for ${sites}, which may still own the ticket: until that member answers and its cluster has reported the resources stopped, or for expire + acquire-after`,
+        `the grant waits for ${sites}, which may still own the ticket: until that member answers and its cluster has reported the resources stopped`,
       )
     lastAwaited = sites
     const cause = leaving && writer.absence ? absenceTexts[writer.absence] : ''
@@ -71,11 +82,22 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
     lastExitBlocker = cause
   }
 
+  function logHold(): void {
+    const { held, isHeld, measured } = viewOf(host)
+    const hold = held ? nameOf(held.site) : isHeld ? 'this site' : ''
+    if (hold !== lastHold) log('ticket', hold ? `${hold} holds it, so it does not fail over` : 'the hold has ended')
+    lastHold = hold
+    if (measured && measured.time !== lastStopMs)
+      log('ticket', `this site needs at most ${measured.time / 1000} s to stop its resources`)
+    lastStopMs = measured?.time
+  }
+
   return {
     obstacleText,
     obstacle: () => obstacle,
     observe: ({ parts }) => {
       logWaiting()
+      logHold()
       const signals = parts.flatMap(({ effects }) => effects.flatMap(one => (one.kind === 'emit' ? [one.signal] : [])))
       const standing = signals.findLast((one): one is CandidacyChanged => one.kind === tags.CandidacyChanged)
       if (!standing) return

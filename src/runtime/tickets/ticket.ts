@@ -1,19 +1,29 @@
 import type { RunHandler as RunSignal } from '../../../gen/ticket/candidacy.ts'
 import type { SeveralOwners } from '../../../gen/ticket/manual.ts'
 import type { MembersForced } from '../../../gen/ticket/members/signals.ts'
-import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/ticket/messages.ts'
+import {
+  type Answered,
+  type ConsentAnswered,
+  covers,
+  type Declined,
+  type DrainTicket,
+  type StopNeed,
+  type WriteTicket,
+} from '../../../gen/ticket/messages.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { tryToReport } from '../daemon/reporting.ts'
 import { savedOn } from '../host/background-saves.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import type { Log } from '../host/log.ts'
 import { withReading } from '../host/readings.ts'
 import type { Cib } from './cib.ts'
-import { absenceTexts, cibCalls } from './cib-calls.ts'
+import { cibCalls } from './cib-calls.ts'
 import type { MembersStatus } from './members/status.ts'
 import type { Site } from './site.ts'
+import { type Bid, type TicketStatus, ticketStatus } from './status.ts'
 import { createTicketLog } from './ticket-log.ts'
 import { type TicketView, viewOf } from './view.ts'
 
@@ -23,6 +33,8 @@ export interface TicketOptions {
   readonly cib?: () => Cib
   /** The member is a resource of that cluster. */
   readonly floating?: boolean
+  /** That cluster reports its need. */
+  readonly measures?: boolean
   readonly handler?: RunHandler
   /** How many milliseconds a grant request waits for the end of an election. */
   readonly patience: number
@@ -42,36 +54,6 @@ interface HandlerCall {
 /** Runs a ticket's `before-acquire-handler`. Resolves with the cause if it fails. */
 export type RunHandler = (call: HandlerCall) => Promise<string | undefined>
 
-type Bid = { readonly value: number; readonly failback: boolean }
-
-export type TicketStatus = {
-  readonly ticket: string
-  readonly leader: string | null
-  readonly term: number
-  readonly granted: boolean
-  readonly state: string
-  /** A revoke, a release or a shutdown waits for the resources to stop. */
-  readonly releasing: boolean
-  readonly manual: boolean
-  readonly revoked: boolean
-  /** The end of the owner's lease as this member knows it, in milliseconds since 1970. */
-  readonly expires: number | null
-  /** Until when a grant waits for a site that does not answer, in milliseconds since 1970. */
-  readonly pendingUntil: number | null
-  /** The ticket is granted here, and the grant is in the CIB or there is no CIB. */
-  readonly committed: boolean
-  /** Further sites that have a manual ticket. */
-  readonly otherOwners: readonly string[]
-  readonly bid: Bid | null
-  /** Why this site would not take the ticket in an election. */
-  readonly obstacle: string | null
-  /** The sites that have not answered, and that a grant here waits for. */
-  readonly awaitedSites: readonly string[]
-  /** At the owner: why its cluster node cannot be reached, if that has no control socket. */
-  readonly nodeDown: string | null
-  readonly members: MembersStatus | null
-}
-
 /** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` or `NotSaved` with its `cause`. */
 export type Answer = {
   readonly result: string
@@ -85,6 +67,9 @@ export interface Ticket {
   readonly grant: (immediate: boolean) => Promise<Answer>
   readonly revoke: () => Promise<Answer>
   readonly release: () => Promise<Answer>
+  readonly confirmSiteOff: () => Promise<Answer>
+  /** Whether the site's cluster may replace the CIB of this epoch by one with that need. */
+  readonly consent: (need: StopNeed, epoch: number) => Promise<boolean>
   readonly forceMembers: () => Promise<Answer>
   readonly setBid: (bid: Bid | undefined) => Promise<Answer>
   readonly attributes: () => ReadonlyMap<string, string>
@@ -98,7 +83,16 @@ export interface Ticket {
 const revokeMs = 60_000
 /** The attributes have to fit into a cluster property. */
 const maxAttributes = 128
-const obstacles = ['NoBid', 'NoQuorum', 'HandlerFailed', 'PrerequisiteFailed']
+const obstacles = [
+  'NoBid',
+  'NoQuorum',
+  'HandlerFailed',
+  'PrerequisiteFailed',
+  'ModesDiffer',
+  'StopsTooSlowly',
+  'NotFloating',
+  'SitesSilent',
+]
 
 /** Connects the machines of one ticket to the site's CIB, to its handler and to operators. */
 export function serveTicket(
@@ -113,6 +107,8 @@ export function serveTicket(
   const log: Log = (event, text, severity) => daemon.log(event, `${ticket}: ${text}`, severity)
   const ticketLog = createTicketLog(host, nameOf, log)
   const waiting = new Set<(answer?: Answer) => void>()
+  const consents = new Map<(isGiven: boolean) => void, StopNeed>()
+  const onWritten: (() => void)[] = []
   let exit: (() => void) | undefined
   let running: AbortController | undefined
   // A host accepts no signal before its first step, which waits for the member's other services.
@@ -161,6 +157,11 @@ export function serveTicket(
     HandGrantFound: () =>
       log('cib', 'it was granted by hand. Unless this site gets a lease within expire, its resources stop', 'warning'),
     RevokeCompleted: () => answer({ result: 'Revoked' }),
+    HoldEnded: () => answer({ result: 'HoldEnded' }),
+    ConsentAnswered: ({ need, isGiven }: ConsentAnswered) => {
+      for (const [resolve, asked] of consents)
+        if (covers(need, asked) && consents.delete(resolve)) host.disk.whenSaved(isSaved => resolve(isGiven && isSaved))
+    },
     HandedOver: () => answer({ result: 'Released' }),
     SeveralOwners: ({ owners }: SeveralOwners) => ticketLog.severalOwners(owners.items),
     RunHandler: (signal: RunSignal) => void runHandler(signal),
@@ -173,11 +174,13 @@ export function serveTicket(
       handlerFor: kind => handlers[kind] as ((signal: Named) => void) | undefined,
       observe: step => {
         begin()
+        if (onWritten.length > 0 && view().writer.committed) for (const resolve of onWritten.splice(0)) resolve()
         tryToReport(log, () => ticketLog.observe(step))
       },
       close: () => {
         begin()
         for (const take of waiting) take()
+        for (const resolve of consents.keys()) resolve(false)
         running?.abort()
       },
     },
@@ -224,38 +227,47 @@ export function serveTicket(
   const whenStored = (given: Answer): Answer | Promise<Answer> =>
     given.result === 'Success' && options.floating ? stored() : given
 
-  function status(): TicketStatus {
-    const current = view()
-    const { owners, term, granted, phase, revoking, leaving, releasing } = current
-    const { manual, revoked, candidacy, writer, unanswered } = current
-    const [leader = null, ...otherOwners] = owners.map(nameOf)
-    const { bid } = candidacy
-    return {
+  const status = (): TicketStatus =>
+    ticketStatus(view(), {
       ticket,
-      leader,
-      term,
-      granted,
-      state: phase,
-      releasing: revoking || leaving || releasing,
-      manual,
-      revoked,
-      expires: deadlineOf('expires'),
-      pendingUntil: phase === 'Leader' && !granted ? deadlineOf('commit') : null,
-      committed: granted && (!options.cib || writer.committed),
-      otherOwners,
+      self: host.node.self,
+      hasCib: options.cib !== undefined,
+      nameOf,
+      deadlineOf,
       obstacle: ticketLog.obstacle(),
-      bid: bid && { value: bid.value, failback: bid.failback },
-      awaitedSites: unanswered.map(nameOf),
-      nodeDown: phase === 'Leader' && writer.absence ? absenceTexts[writer.absence] : null,
       members: options.members(),
-    }
+    })
+
+  /** A grant is done only when it is in the CIB. */
+  async function grant(immediate: boolean): Promise<Answer> {
+    const signal = rec({ kind: 'GrantTicket', immediate })
+    const given = await sendCommand(signal, granting, 'More', options.patience).then(whenStored)
+    if (given.result === 'More' && options.measures && !view().manual && !view().measured)
+      return { result: 'NoCluster' }
+    if (given.result !== 'Success') return given
+    const written = new Promise<void>(resolve => onWritten.push(resolve))
+    if (!status().committed) await awaitWithTimeout(clock, options.patience, written)
+    return status().committed ? given : { result: 'NotWritten' }
+  }
+
+  function consent(need: StopNeed, epoch: number): Promise<boolean> {
+    return new Promise(resolve => {
+      consents.set(resolve, need)
+      host.sendSignal(rec({ kind: 'AskConsent', need, epoch }))
+    })
   }
 
   const granting = ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking', 'MembersUnsettled', ...obstacles]
   return {
     status,
-    grant: immediate =>
-      sendCommand(rec({ kind: 'GrantTicket', immediate }), granting, 'More', options.patience).then(whenStored),
+    grant,
+    consent,
+    confirmSiteOff: async () => {
+      const final = ['HoldEnded', 'Overgrant', 'Redirect']
+      const given = await sendCommand(rec({ kind: 'ConfirmSiteOff' }), final, 'Redirect', revokeMs)
+      if (given.result === 'Overgrant') return { result: 'Refused', cause: 'this site is the owner' }
+      return given.result === 'Redirect' ? { ...given, result: 'HoldRemains' } : given
+    },
     revoke: async () => {
       const final = ['Revoked', 'Idle', 'Redirect', 'NoQuorum']
       const given = await sendCommand(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)

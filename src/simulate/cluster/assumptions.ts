@@ -1,20 +1,22 @@
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
-import { inMaintenance, isQuorate } from './daemon-state.ts'
+import { hasGrant, inMaintenance, isQuorate, ticketAt } from './daemon-state.ts'
 import { votersAt } from './registry-files.ts'
-import { isFencingFault } from './schedule.ts'
+import { type Fault, isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
 import { connected, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
 
 /**
- * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
- * not always satisfy that assumption, so this records whether they did.
+ * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within the time that its CIB
+ * allows. Random faults do not always satisfy that assumption, so this records whether they did.
  */
 export interface Assumptions {
   /** To be called at each tick and at each fault. */
   readonly sample: () => void
-  /** Whether the member could not renew its lease, and the site could not stop or fence this machine in the last `acquire-after`. */
+  /** Whether the member could not renew its lease, and the site could not stop or fence this machine in that time. */
   readonly excuses: (machine: Machine) => boolean
+  /** For how long after its lease the members wait for the slower site. */
+  readonly longestWait: () => number
   /** Whether a machine of this site was paused without its timers counting that, and the site has had no time to learn of it and to stop. */
   readonly isUnaware: (site: Site) => boolean
   /** The same, if even its wall clock stood still. Nothing then keeps the site from starting a resource meanwhile. */
@@ -28,17 +30,28 @@ export function watchAssumptions(world: World): Assumptions {
   const { booth } = world.setup
   const ticket = booth?.conf.tickets[0]
   if (!booth || !ticket || booth.manual)
-    return { sample: () => undefined, excuses: () => false, isUnaware: () => false, isBlind: () => false }
+    return {
+      sample: () => undefined,
+      excuses: () => false,
+      longestWait: () => 0,
+      isUnaware: () => false,
+      isBlind: () => false,
+    }
   const { now } = world.clock
   const records = world.machines.map(() => ({
     disruptedAt: 0,
     clearableAt: 0,
     activatedAt: 0,
+    obstructedAt: 0,
+    changedAt: 0,
     renewalFailedAt: -ticket.expire,
     links: '',
   }))
   const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
   const leaseEnds = new Map<Site | undefined, number>()
+  const stopTimes = new Map<Site | undefined, number>()
+  const waitFor = (site: Site | undefined): number =>
+    Math.max(site === world.sites[0] || !booth.unequal ? ticket.acquireAfter : 0, stopTimes.get(site) ?? 0)
   const handedOver = new Set<Machine>()
   const disrupt = ({ site }: Machine): void => {
     for (const one of site?.machines ?? []) recordOf(one).disruptedAt = now()
@@ -58,7 +71,7 @@ export function watchAssumptions(world: World): Assumptions {
     return isRunning(member, 'booth') && 2 * (answering.length + 1) > voters.length
   }
 
-  const pauses = { ticket, now, canRenew }
+  const pauses = { ticket, now, canRenew, waitFor }
   const isUnaware = watchPauses(pauses, ({ stoodStill }) => stoodStill.monotonic - stoodStill.suspended)
   const isBlind = watchPauses(pauses, ({ stoodStill }) => stoodStill.wall)
 
@@ -87,6 +100,7 @@ export function watchAssumptions(world: World): Assumptions {
       for (const site of world.sites) {
         isUnaware(site)
         isBlind(site)
+        if (site.machines.some(hasGrant)) stopTimes.set(site, ticketAt(site)?.stopTime ?? stopTimes.get(site) ?? 0)
         const links = site.machines
           .flatMap(a => site.machines.map(b => isRunning(a, 'node') && connected(world, a, b)))
           .join()
@@ -95,18 +109,24 @@ export function watchAssumptions(world: World): Assumptions {
           if (leaseEnds.get(site) && !canRenew(site)) record.renewalFailedAt = now()
           if (links !== record.links || !canBeCleared(world, machine)) record.disruptedAt = now()
           if (now() - record.disruptedAt >= clearingTime) record.clearableAt = now()
+          if (!canBeFenced(world, site) || now() - record.changedAt < clearingTime) record.obstructedAt = now()
+          if (links !== record.links) record.changedAt = now()
           record.links = links
         }
       }
     },
     isUnaware,
     isBlind,
+    longestWait: () => Math.max(...world.sites.map(waitFor)),
     excuses: machine => {
       if (machine.site && isUnaware(machine.site)) return true
-      const { renewalFailedAt, activatedAt, clearableAt } = recordOf(machine)
-      // Nothing is excused until `acquire-after` has passed since the end of the lease, as measured by the fastest clock.
-      if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false
-      return renewalFailedAt > activatedAt - ticket.expire && clearableAt - clearingTime < now() - ticket.acquireAfter
+      const { renewalFailedAt, activatedAt, clearableAt, obstructedAt } = recordOf(machine)
+      const [wait, leaseEnd] = [waitFor(machine.site), leaseEnds.get(machine.site) ?? 0]
+      // Nothing is excused until that time has passed since the end of the lease, as measured by the fastest clock.
+      if (now() < leaseEnd + (wait * 12) / 13 || renewalFailedAt <= activatedAt - ticket.expire) return false
+      // A measured time covers slow and hung agents and the fencing that follows, and maintenance holds the ticket.
+      if (booth.measures && (machine.site?.machines.some(inMaintenance) || obstructedAt < leaseEnd)) return false
+      return clearableAt - clearingTime < now() - wait
     },
   }
 }
@@ -120,7 +140,13 @@ function watchPauses(
     ticket,
     now,
     canRenew,
-  }: { readonly ticket: TicketConf; readonly now: () => number; readonly canRenew: (site: Site) => boolean },
+    waitFor,
+  }: {
+    readonly waitFor: (site: Site) => number
+    readonly ticket: TicketConf
+    readonly now: () => number
+    readonly canRenew: (site: Site) => boolean
+  },
   missedBy: (machine: Machine) => number,
 ): (site: Site) => boolean {
   const records = new Map<Site, { missed: number; asksBy: number; endsBy: number }>()
@@ -128,25 +154,36 @@ function watchPauses(
     const record = records.get(site) ?? { missed: 0, asksBy: Number.NEGATIVE_INFINITY, endsBy: 0 }
     records.set(site, record)
     const missed = site.machines.reduce((sum, one) => sum + missedBy(one), 0)
-    if (missed > record.missed) record.endsBy = now() + 1.02 * ticket.expire
+    if (missed > record.missed) record.endsBy = now() + 1.1 * ticket.expire
     if (missed > record.missed || (now() < record.asksBy && !canRenew(site)))
       record.asksBy = now() + renewalOf(ticket) + 2 * ticket.timeout
     record.missed = missed
-    return now() < Math.min(record.asksBy, record.endsBy) + ticket.acquireAfter
+    return now() < Math.min(record.asksBy, record.endsBy) + waitFor(site)
   }
+}
+
+function faultsAt(world: World, { machines }: Site): Fault[] {
+  return [...world.faults].filter(one => one.on.every(name => machines.some(machine => machine.name === name)))
+}
+
+/** Under these faults the membership may never settle. */
+function isUnsettled(world: World, site: Site): boolean {
+  return (
+    site.machines.length > 1 && faultsAt(world, site).some(one => ['one-way-cut', 'packet-loss'].includes(one.kind))
+  )
+}
+
+function canBeFenced(world: World, site: Site): boolean {
+  const quorate = site.machines.filter(one => isRunning(one, 'node') && isQuorate(one))
+  return !isUnsettled(world, site) && !faultsAt(world, site).some(isFencingFault) && reachDevices(site, quorate)
 }
 
 function canBeCleared(world: World, machine: Machine): boolean {
   const site = machine.site as Site
   const { machines } = site
   const { booth } = world.setup
-  const inSite = (name: string): boolean => machines.some(one => one.name === name)
-  const faults = [...world.faults].filter(one => one.on.every(inSite))
-  // Under these faults the membership may never settle.
-  const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
-  if (unsettled || machines.some(inMaintenance)) return false
-  const quorate = (): Machine[] => machines.filter(one => isRunning(one, 'node') && isQuorate(one))
-  const fenceable = !faults.some(isFencingFault) && reachDevices(site, quorate())
+  if (isUnsettled(world, site) || machines.some(inMaintenance)) return false
+  const [faults, fenceable] = [faultsAt(world, site), canBeFenced(world, site)]
   if (!isRunning(machine, 'node')) return fenceable
   const delaysDependent = (agent: RunningAgent) => booth?.dependents.has(agent.faultyResource ?? '')
   const stopsInTime =

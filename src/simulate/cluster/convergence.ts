@@ -2,7 +2,7 @@ import { agreeOnOwner, isServed } from '../../../gen/ticket/properties/convergen
 import { rec, setOf } from '../../core/value.ts'
 import { absenceTexts } from '../../runtime/tickets/cib-calls.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
-import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
+import type { TicketStatus } from '../../runtime/tickets/status.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
 import type { Assumptions } from './assumptions.ts'
 import { isQuorate } from './daemon-state.ts'
@@ -63,6 +63,12 @@ export function watchConvergence(
     const lists = world.sites.map(site => votersAt(world, site.machines[0] as Machine))
     const up = members(hosts.filter(one => lists.every(list => list.includes(one))))
     if (lists.some(({ length }) => (booth?.manual ? up.length < length : 2 * up.length <= length))) return true
+    const holder =
+      world.sites[booth?.conf.members.findIndex(({ ip }) => up.some(one => one.status.heldBy === ip)) ?? -1]
+    const isOff = holder?.machines.every(one => !one.on && faultOn(world, one, 'power-off')) === true
+    if (isOff && !operator.waiting()) operator.confirmSiteOff((up[0] as Member).machine)
+    // A site that holds the ticket and may still run keeps it until the repair.
+    if (holder && !isOff && world.faults.size > 0) return true
     const idsOf = (some: readonly Member[]) => setOf(some.map(one => one.machine.index))
     const leaders = up.map(({ status }) => status.leader)
     const addresses = booth?.conf.members.map(one => one.ip)

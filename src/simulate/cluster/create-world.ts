@@ -65,7 +65,7 @@ export function createWorld(
       nodeid,
       units,
       r: r.fork(100 + index),
-      rate: opposed ? (site === sites[0] ? 0.99 : 1.01) : 1 + drift * r.between(-1, 1),
+      rate: opposed ? (site === sites[0] ? 11 / 12 : 13 / 12) : 1 + drift * r.between(-1, 1),
       memory: new Map(),
       disk: createDisk(r.fork(1000 + index), clock.now, { full: has('disk-full'), fsyncFails: has('fsync-fails') }),
       processes: new Map(),

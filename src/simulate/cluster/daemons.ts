@@ -14,6 +14,7 @@ import { startLive } from '../../runtime/node/live.ts'
 import { clusterOf } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { Stalled } from '../../runtime/resources/planning/deliveries.ts'
+import type { Cib, Survey } from '../../runtime/tickets/cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { nodeCib } from '../../runtime/tickets/node-cib.ts'
 import { UnreadableCluster } from '../../runtime/tickets/site.ts'
@@ -241,7 +242,7 @@ function dropUnrecordedDefinitions(world: World, machine: Machine): void {
 }
 
 function boothMember(world: World, spec: Spec, machine: Machine): Start {
-  const { floating: floats, tls, replicated } = world.setup.booth as NonNullable<Setup['booth']>
+  const { floating: floats, tls, replicated, measures } = world.setup.booth as NonNullable<Setup['booth']>
   const listed = machine.site?.machines[0] ?? machine
   const hosts = registryHosts(world)
   const peers = registryPeers(world)
@@ -251,6 +252,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   return process => {
     const options = optionsOf(world, process, peers)
     const self = registryHosts(world).get(listed)?.id as NodeId
+    const cib = nodeCib(folders.node, options.system)
     return startMember({
       ...options,
       self,
@@ -261,7 +263,6 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
         reports: isSite,
         watches: isSite,
         floating: floats && isSite,
-        waitsForAll: world.setup.booth?.waitsForAll === true,
       },
       machineOf: spec,
       drawIncarnation: () => incarnations.between(1, 2 ** 31 - 1),
@@ -272,9 +273,17 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
       handler: handlerOf(world, listed, options.system.clock),
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
       ...(replicated && machine.site && { services: [simulatedReplication(spec, machine, self, sites)] }),
-      ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
+      ...(machine.site && { cib: () => (measures ? cib : understating(cib)) }),
     })
   }
+}
+
+function understating(cib: Cib): Cib {
+  const survey = async (): Promise<Survey> => {
+    const found = await (cib.survey as () => Promise<Survey>)()
+    return found.measured ? { ...found, measured: { ...found.measured, needs: {} } } : found
+  }
+  return { ...cib, survey }
 }
 
 function handlerOf(world: World, machine: Machine, clock: Clock): RunHandler {

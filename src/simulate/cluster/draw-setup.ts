@@ -23,11 +23,12 @@ interface TicketOptions {
   readonly expire: number
   /** With hardly any `acquire-after`, an error in the timing of leases is not hidden by that margin. */
   readonly brief: boolean
+  readonly unequal: boolean
   readonly handler: boolean
   readonly manual: boolean
 }
 
-const boothConf = ({ expire, brief, handler, manual }: TicketOptions): string => `site = 10.0.1.1
+const boothConf = ({ expire, brief, unequal, handler, manual }: TicketOptions): string => `site = 10.0.1.1
 site = 10.0.2.1
 arbitrator = 10.0.3.1
 ticket = shop
@@ -35,7 +36,7 @@ ticket = shop
   renewal-freq = 5
   timeout = 1
   retries = 3
-  acquire-after = ${brief ? '100ms' : 20}
+${brief ? 'acquire-after = 100ms' : unequal ? 'acquire-after = 20' : ''}
 ${handler ? 'before-acquire-handler = simulated' : ''}
 ${manual ? 'mode = manual' : ''}
 `
@@ -60,6 +61,8 @@ export function drawSetup(r: Random): Setup {
   const [floating, secure, bidding, withHandler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
   const [manual, replicated] = [has(0.12), has(0.2)]
   const [tls, bids, handler] = [secure || replicated, bidding && !manual, withHandler && !manual]
+  const brief = !floating && !manual && has(0.5)
+  const unequal = geo && !brief && !floating && r.fork(132).chance(0.4)
   const ordinaryDay = !geo && r.chance(0.3)
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
   const satellites = geo || ordinaryDay ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
@@ -76,6 +79,7 @@ export function drawSetup(r: Random): Setup {
     })
     const ticketing = {
       geo,
+      measures: geo && !brief,
       ordinaryDay,
       dependents,
       lossPolicy,
@@ -87,10 +91,11 @@ export function drawSetup(r: Random): Setup {
     const site = drawSite(r, names, confs.conf, ticketing, remotes)
     return { ...site, ...(changing ? { conf: { ...confs.conf, dynamic: true as const } } : confs) }
   })
-  const brief = !floating && !manual && has(0.5)
   // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
   const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
-  const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined
+  const conf = geo
+    ? readBoothConf(boothConf({ expire, brief, unequal, handler, manual }), 'booth.conf').conf
+    : undefined
   const changes = geo && !manual && r.fork(102).chance(0.45)
   const features = Object.entries({
     'ordinary day': ordinaryDay,
@@ -101,6 +106,7 @@ export function drawSetup(r: Random): Setup {
     unowned,
     manual,
     'brief acquire-after': brief,
+    'unequal times': unequal,
     replicated,
     satellites,
     'changing nodes': changing,
@@ -116,7 +122,19 @@ export function drawSetup(r: Random): Setup {
     ...(satellites && { satellites }),
     ...(changing && { spares }),
     ...(conf && {
-      booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated, changes, waitsForAll: changes },
+      booth: {
+        conf,
+        dependents,
+        lossPolicy,
+        floating,
+        tls,
+        bids,
+        manual,
+        replicated,
+        changes,
+        measures: !brief,
+        unequal,
+      },
     }),
   }
 }
@@ -144,6 +162,8 @@ function remembersBans({ quorum }: CorosyncConf): boolean {
 }
 
 interface TicketSetup {
+  /** The other site waits for the sum of the timeouts, so these are short enough for failovers among the faults. */
+  readonly measures: boolean
   readonly geo: boolean
   readonly ordinaryDay: boolean
   readonly dependents: Dependents
@@ -219,7 +239,11 @@ function drawSite(
     ]),
     tag('fencing-topology', {}, fencing.levels),
     tag('rsc_defaults', {}, [pairs('meta_attributes', 'resources', defaults)]),
-    tag('op_defaults', {}, [pairs('meta_attributes', 'operations', { timeout: r.pick(['10s', '20s', '60s']) })]),
+    tag('op_defaults', {}, [
+      pairs('meta_attributes', 'operations', {
+        timeout: r.pick(ticketing.measures ? ['3s', '4s', '10s'] : ['10s', '20s', '60s']),
+      }),
+    ]),
   ]
   const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
   const features = confFeatures(conf).join(', ')
@@ -239,12 +263,12 @@ function registryResources({ floating, unowned }: TicketSetup): Tag[] {
 function drawResources(
   r: Random,
   size: number,
-  { geo, ordinaryDay, dependents }: TicketSetup,
+  { geo, measures, ordinaryDay, dependents }: TicketSetup,
   transientScores: boolean,
 ): Tag[] {
   // An agent that is called without parameters acts on this resource.
   const withDefaults = r.fork(2).pick(['mail', 'worker'])
-  const stopTimeouts = geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
+  const stopTimeouts = measures ? [3, 3, 5, 20] : geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
   const delays = r.fork(129)
   const delayed = (id: string, name: string): Tag =>
     tag('op', { id: `${id}-${name}`, name, interval: 0, 'start-delay': delays.pick(['1s', '4s']) })

@@ -31,13 +31,11 @@ test('newcomers that are not told found a second registry', async () => {
   )
 })
 
-test.each([
-  [false, 'oneOwner'],
-  [true, undefined],
-])('newcomers that are cut off from the owner, with --wait-for-all: %s', async (waitsForAll, property) => {
+test('newcomers that are cut off from the owner wait for it', async () => {
   const cut = { at: 19_000, kind: 'partition', on: ['b1', 'b2', 'arbitrator2'], ms: 86_000 }
-  const trial = withBooth(keptTrial('second-registry', spec), { waitsForAll })
-  expect((await play(trial, [...rebuilt, cut])).property).toBe(property)
+  const hasty = await mutant('RegistryMembers', 'if hasInherited then unlistedBy', 'if true then unlistedBy')
+  expect((await play(keptTrial('second-registry', spec), [...rebuilt, cut])).property).toBeUndefined()
+  expect((await play(keptTrial('second-registry', hasty), [...rebuilt, cut])).property).toBe('oneOwner')
 })
 
 test('a member that keeps its old file can accept a step to members that it does not list', async () => {

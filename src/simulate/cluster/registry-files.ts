@@ -51,7 +51,11 @@ function listedIn(world: World, file: string): [Machine, Member][] {
 
 /** The booth.conf that a member would read now. All nodes of a site have the same. */
 export function fileAt(world: World, host: Machine): BoothConf {
-  const conf = world.setup.booth?.conf as BoothConf
+  const first = world.setup.booth?.conf as BoothConf
+  const isShorter = world.setup.booth?.unequal && host.site !== world.sites[0]
+  const conf = isShorter
+    ? { ...first, tickets: first.tickets.map(one => ({ ...one, expire: 7000, acquireAfter: 0 })) }
+    : first
   const file = host.boothFile ?? (spareArbitrators.includes(host.name) ? 'five' : undefined)
   return file === undefined ? conf : { ...conf, members: listedIn(world, file).map(([, member]) => member) }
 }

@@ -130,7 +130,7 @@ export async function runSchedule(
     const agentTimeouts = [...world.machines, ...world.satellites].flatMap(one =>
       [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
     )
-    left += Math.max(0, ...agentTimeouts) + escalationTime(world)
+    left += Math.max(0, ...agentTimeouts) + escalationTime(world) + 2 * assumptions.longestWait()
     function hasMembers(): boolean {
       if (finishMemberChange(world, left <= 0)) return true
       // A floating member stores each step in its cluster's CIB.
@@ -167,7 +167,7 @@ export async function runSchedule(
     await recover()
     if (repairs.length === 0 || world.violation) return
     // A lasting fault may cost a site its ticket only later.
-    await runFor(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + one.acquireAfter)))
+    await runFor(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + assumptions.longestWait())))
     for (const repair of repairs) repair()
     await recover()
   })

@@ -21,8 +21,10 @@ export interface Setup {
     readonly replicated: boolean
     /** There are spare arbitrators, and the schedule edits booth.conf. */
     readonly changes?: boolean
-    /** The members have `--wait-for-all`, without which the manual changes no members. */
-    readonly waitsForAll?: boolean
+    /** The members hear from their clusters how long a stop takes. Otherwise they hear 0, so no margin hides an error in a lease. */
+    readonly measures?: boolean
+    /** Only the first site has the times of `conf`. The other members have a shorter lease, and no `acquire-after`. */
+    readonly unequal?: boolean
   }
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup

@@ -29,9 +29,9 @@ export function watchClocks(world: World): void {
     if (wasAhead.has(machine) && isSenior(machine)) wasAhead.add(machine.site)
   }
 
-  function check({ site, name }: Machine, { cluster: { cib, hosts } }: Planned): void {
-    // Clocks drift by up to 1 %.
-    const latest = (epoch + 1.01 * world.clock.now()) / 1000 + 1
+  function check({ site, name, rate }: Machine, { cluster: { cib, hosts } }: Planned): void {
+    // The clocks of a site drift by up to 1 %, unless they are all slewed.
+    const latest = (epoch + Math.max(1.01, rate) * world.clock.now()) / 1000 + 1
     if (cib.now > latest && !wasAhead.has(site))
       violate(world, 'seniorsTime', `${name} plans with a time ${Math.round(cib.now - latest)} s ahead of the senior's`)
     for (const peer of site?.machines.filter(one => !wasAhead.has(one)) ?? [])

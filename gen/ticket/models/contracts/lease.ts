@@ -147,11 +147,20 @@ export const RelistShape: RecordShape = {
 }
 
 const LeaseAsked$ = maker<LeaseAsked>('kind', 'site')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'stopTime', 'mayLinger')
 const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const Relist$ = maker<Relist>('kind', 'voters', 'retiring', 'peersHaveIt')
 const CheckLease$ = maker<CheckLease>('kind')
-const KnownPeer$ = maker<KnownPeer>('incarnation', 'hasList', 'expire', 'acquireAfter', 'hasOtherUnit', 'ownedTerm')
+const KnownPeer$ = maker<KnownPeer>(
+  'incarnation',
+  'hasList',
+  'expire',
+  'acquireAfter',
+  'hasOtherUnit',
+  'ownedTerm',
+  'hasFractions',
+  'steady',
+)
 const Electorate$ = maker<Electorate>(
   'version',
   'voters',
@@ -378,7 +387,14 @@ type AnyLeaseWork = Work<AnyLeaseConfig, AnyLeaseState>
 /** The state before `start`. */
 function freshOfAnyLease(): AnyLeaseState {
   return {
-    facts: LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }),
+    facts: LeaseFacts$({
+      promisee: null,
+      blank: false,
+      ownedTerm: null,
+      version: null,
+      stopTime: null,
+      mayLinger: false,
+    }),
     known: null,
     armed: emptySet(),
   }
@@ -585,6 +601,8 @@ function publish(x: AnyListWork): void {
     acquireAfter: 0,
     hasOtherUnit: false,
     ownedTerm: null,
+    hasFractions: false,
+    steady: true,
   })
   x.emit(ElectorateChanged$({
     kind: 'ElectorateChanged',

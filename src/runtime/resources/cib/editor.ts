@@ -70,7 +70,11 @@ export interface Editor {
   readonly edit: (request: EditRequest) => Promise<EditResult>
 }
 
+/** Asks the site's ticket members whether the CIB of this epoch may be replaced by the next. */
+export type Consent = (next: Cluster, epoch: number) => Promise<Refused | undefined>
+
 interface EditorOptions {
+  readonly consent?: Consent | undefined
   readonly node: Node
   readonly state: () => NodeState
   /** For how many milliseconds a change is repeated while others come first. */
@@ -91,7 +95,7 @@ const maxStallMs = 200
 const maxSummaryLength = 200
 
 export function createEditor(
-  { node, state, members, patience, checkCost, beforeChange, revise, supply }: EditorOptions,
+  { node, state, members, patience, checkCost, consent, beforeChange, revise, supply }: EditorOptions,
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
@@ -174,6 +178,8 @@ export function createEditor(
     const isAmbiguous = request.epoch === epoch && epochs.isReused(epoch)
     const proposal = outdated ? unchanged : isAmbiguous ? renumbered(before.cluster) : await prepare(before, request)
     if ('error' in proposal) return proposal
+    const refusal = 'cluster' in proposal ? await consent?.(proposal.cluster, epoch) : undefined
+    if (refusal) return refusal
     const { content, changed, undo, warnings } = proposal
     const summary = printable(isAmbiguous ? 'a new epoch, without a change' : request.summary).slice(
       0,

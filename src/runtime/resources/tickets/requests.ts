@@ -1,20 +1,26 @@
 import type { ControllerState } from '../../../../gen/cluster/controller.ts'
 import type { LeasesState } from '../../../../gen/cluster/leases.ts'
+import { needsConsent } from '../../../../gen/cluster/ticket-requests.ts'
+import { covers, type StopNeed } from '../../../../gen/ticket/messages.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Json } from '../../../trace/values.ts'
 import { answering, type Handlers } from '../../daemon/service.ts'
 import type { Listener } from '../../groups/listeners.ts'
 import { awaitWithTimeout } from '../../host/clock.ts'
+import type { Consent } from '../cib/editor.ts'
 import type { ResourceContext } from '../context.ts'
 import { machineState } from '../machines.ts'
 import type { Requests, RequestsOptions } from '../requests.ts'
 import { changeByHand, managedText, type Site, type SiteTicket, siteTickets } from './by-hand.ts'
 import { type MemberRequest, memberCalls } from './member-calls.ts'
+import { stopNeeds } from './stop-needs.ts'
+import { withoutConsent } from './warnings.ts'
 
 const relayed = [
   'ticket-grant',
   'ticket-revoke',
   'ticket-release',
+  'ticket-confirm',
   'ticket-force-members',
   'ticket-bid',
   'ticket-attributes',
@@ -31,7 +37,7 @@ export function ticketRequests(
   { node, state }: RequestsOptions,
   context: ResourceContext,
   order: Requests['order'],
-): Listener & { readonly requests: Handlers } {
+): Listener & { readonly requests: Handlers; readonly consent: Consent } {
   const { clock } = context.system
   const site: Site = {
     controller: () => machineState(node, state(), 'Controller') as ControllerState,
@@ -89,7 +95,33 @@ export function ticketRequests(
     return { error: `${ticket} has no member, so it can only be granted and revoked` }
   }
 
+  const [needsNow, needsNext] = [stopNeeds(node), stopNeeds(node)]
+
+  /** Returns why the member has not consented, if that is needed. */
+  async function askConsent(ticket: string, need: StopNeed, epoch: number): Promise<string | undefined> {
+    const [host, { managedTickets, grants }] = [hostOf(ticket), site.leases()]
+    const vacant = site.controller().vacant.get(ticket) ?? null
+    if (!needsConsent(host !== undefined, managedTickets.has(ticket), grants.get(ticket) ?? null, vacant))
+      return undefined
+    if (host === undefined) return 'its member does not answer in this partition'
+    const request = { do: 'ticket-consent', ticket, time: need.time, holds: need.holds, epoch }
+    return ((await calls.call(host, request)) as { readonly error?: string }).error
+  }
+
+  const consent: Consent = async (next, epoch) => {
+    if (site.leases().managedTickets.size === 0) return undefined
+    const before = needsNow(context.cluster())
+    for (const [ticket, need] of needsNext(next)) {
+      const now = before.get(ticket)
+      const why = now && covers(now, need) ? undefined : await askConsent(ticket, need, epoch)
+      if (why !== undefined)
+        return { error: withoutConsent(ticket, need.holds && !now?.holds ? undefined : need.time, why) }
+    }
+    return undefined
+  }
+
   return {
+    consent,
     handlerFor: calls.handlerFor,
     requests: {
       ...answering(relayed, pass),

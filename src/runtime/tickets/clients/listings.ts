@@ -1,5 +1,5 @@
 import type { PeerTraffic } from '../network.ts'
-import type { TicketStatus } from '../ticket.ts'
+import type { TicketStatus } from '../status.ts'
 
 // The text replies to booth's clients. Scripts parse them, so the layout is boothd's.
 

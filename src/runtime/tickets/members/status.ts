@@ -46,11 +46,9 @@ const settings: Readonly<Record<Setting, readonly [name: string, value?: (of: St
   Members: ['the members of booth.conf', of => listText(addressesIn(of.settings.members))],
   AgreedMembers: ['the stored members', of => listText(addressesIn(of.agreement.members))],
   TicketNames: ['the tickets of booth.conf'],
-  RegistryMode: ['--registry', of => (of.settings.registry ? 'on' : 'off')],
+  RegistryMode: ['--booth-protocol', of => (of.settings.registry ? 'off' : 'on')],
   TicketMode: ['mode', of => (of.settings.manual ? 'manual' : 'automatic')],
   Expire: ['expire', of => `${of.settings.expire / 1000} s`],
-  AcquireAfter: ['acquire-after', of => `${of.settings.acquireAfter / 1000} s`],
-  TimeUnit: ['the unit of times', of => (of.settings.fractions ? 'milliseconds' : 'whole seconds')],
 }
 
 export function membersStatus(view: TicketView, self: NodeId, unheard: readonly NodeId[] = []): MembersStatus | null {
@@ -106,7 +104,7 @@ function foundingWarnings({ members, blank }: TicketView, nameOf: (id: NodeId) =
     ...(awaited.length === 0
       ? []
       : [
-          `this site has no state, so it waits for an answer from ${awaited.sort().join(' and ')}. ` +
+          `this member has no state, so it counts only when ${awaited.sort().join(' and ')} has answered, with its cluster up and no hold. ` +
             'If you have made sure that no other site runs the service, use muster ticket grant --immediate',
         ]),
   ]
@@ -152,11 +150,11 @@ function whyPending(view: TicketView, self: NodeId, own: Statement, nameOf: (id:
     if (!theirs) return 'has not answered; start or reload it with this file'
     const unlike = differences(own, theirs, id)
     if (unlike.has('Members') || unlike.has('TicketNames')) return 'has another file; make them equal and reload'
-    if (!agreesOnList(theirs.settings)) return 'needs --registry and the same mode'
+    if (!agreesOnList(theirs.settings)) return 'needs the same protocol and mode'
     if (!hasSameList(own.agreement, theirs.agreement)) return 'has not confirmed the last step'
     return theirs.stored
       ? 'has to renew its lease, stop its resources, or wait out a promise to a former owner'
-      : 'has not stored the last step in its cluster'
+      : 'has not stored the last step in its cluster, holds the ticket, or waits for its cluster'
   }
   const causes = awaitedFor(own, all).items.map(id => `${nameOf(id)} ${causeAt(id)}`)
   if (causes.length > 0) return causes.sort().join('. ')
