@@ -3,10 +3,9 @@
 ///
 /// src/docs/run/assumptions.md lists the assumptions, each with a model that fails without it. Tickets add these:
 ///
-/// - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
-///   ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
-///   on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
-///   restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
+/// - Across sites: clocks drift by at most a twelfth. A site that loses a ticket involuntarily stops or fences the dependent resources
+///   within the sum of its timeouts. That takes a running daemon on each of their machines or a quorate partition that can fence them,
+///   and fencing after a stop that fails.
 /// - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
 
 use totem/recording: Unrecorded

@@ -4,7 +4,7 @@ import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
-import { cibOf, monitor, witness } from '../services/cib.ts'
+import { briefOperations, cibOf, monitor, witness } from '../services/cib.ts'
 import { Cluster } from '../services/cluster.ts'
 
 export const nodeState = '/var/lib/muster'
@@ -77,7 +77,7 @@ export class Estate extends Cluster {
     )
     lab.write('etc/corosync.conf', `${corosyncConf(ring)}satellites {\n${listed.join('')}}\n`)
     const cib = cibOf(workers.length, {
-      resources: [...resources, ...(hasTicket ? ['shop'] : [])].map(monitored),
+      resources: resources.map(monitored).concat(hasTicket ? witness('shop', briefOperations()) : []),
       prefers: Object.fromEntries(resources.map((name, i) => [name, 1 + (i % workers.length)])),
       defaults: { 'resource-stickiness': 1 },
       satellites: satellites.map(one => one.id),
@@ -90,7 +90,7 @@ export class Estate extends Cluster {
   async #setUpTicket(): Promise<void> {
     const { lab, first, backup, arbitrator } = this
     const options = { 'stonith-enabled': false }
-    const cib = cibOf(0, { resources: [monitored('shop')], devices: [], options, constraints: [ticketConstraint] })
+    const cib = cibOf(0, { resources: [witness('shop', briefOperations())], devices: [], options, constraints: [ticketConstraint] })
     await backup.shell(
       `mount --bind "$1" /etc/corosync/corosync.conf; mount --bind "$2" ${firstCib}`,
       lab.write('backup.conf', corosyncConf([backup])),

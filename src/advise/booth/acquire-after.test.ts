@@ -52,7 +52,7 @@ test('a CIB without nodes approves nothing', () => {
 
 test('Pacemaker also awaits the action of an unrelated resource, and acquire-after may be shorter than either sum', () => {
   const { margins, findings } = check('rsc_ticket k t: fs', 1)
-  expect([margins[0]?.smallest, margins[0]?.withPacemaker, findings]).toEqual([151, 174, []])
+  expect([margins[0]?.smallest, margins[0]?.withPacemaker, findings]).toEqual([151_000, 174_000, []])
 })
 
 test.each([

@@ -62,7 +62,7 @@ describe('a booth.conf', () => {
 
   test('that does not behave as written gets a warning', () => {
     const { conf } = read(`${members}port = 9930\nticket = "shop"\nmode = manuel\nweights = 1,2\nacquire-after = 60\n`)
-    expect(conf && advise(conf).map(one => one.span.line)).toEqual([4, 6, 7])
+    expect(conf && advise(conf).map(one => one.span.line)).toEqual([4, 1, 6, 7])
   })
 
   test('is distinguished from a corosync.conf by its content', () => {

@@ -17,17 +17,16 @@ export const boothCodes: Readonly<Record<string, { readonly title: string; reado
     explanation: 'The message says what boothd does, the hint what to write.',
   },
   BC004: {
-    title: 'A ticket is taken over as soon as it expires',
+    title: 'The members have no key',
     explanation:
-      'Without `acquire-after` the next site may start resources while the previous owner is still stopping them. Also, an owner whose last update is lost keeps ' +
-      'the ticket for up to `renewal-freq` longer than the others know. The delay makes two owners rare but does not exclude ' +
-      'them: muster check TicketLostUpdate TicketWaits.',
+      'Without `authfile`, any host that reaches a member can revoke a ticket or claim it. Beyond loopback, a Muster member ' +
+      'therefore starts only with a key, with --tls, or with --plaintext.',
   },
   BC005: {
-    title: '`acquire-after` does not cover what a site needs to stop',
+    title: 'A site may not stop the resources of a ticket that it has lost',
     explanation:
-      'The scheduler computes the transition that follows the loss of the ticket. The sum is its longest path with every action ' +
-      'at its timeout, an action that was already in progress, fencing after a failed stop, the notifications of these actions, and ' +
-      'clock drift. With loss-policy=fence, the last node of a site must be able to fence itself, or the sum includes its stops.',
+      'The other sites wait for the sum of the timeouts in the CIB: an action that was already in progress, the longest chain of ' +
+      'stops, the notifications of these actions, and fencing after a failed stop. No wait covers a resource that the cluster ' +
+      'leaves running, or a failed stop without fencing.',
   },
 }

@@ -24,7 +24,7 @@ function grant(state: Grant['state'], until = 100): Grant {
 
 test('a state folder may be created after the member starts', async () => {
   const home = path.join(folder, 'late')
-  const cib = findCib(home, options)
+  const cib = findCib(() => home, options)
   expect(await cib().write('shop', grant('revoked'))).toMatchObject({ kind: 'NoSocket', shutdown: null })
   mkdirSync(home)
   const control = await openControl(controlPath(home), stoppedNode)
@@ -37,7 +37,7 @@ test("Muster's own crm_ticket stands for its node", async () => {
   for (const one of [tools, home]) mkdirSync(one)
   installWrappers(tools, controlPath(home), byRenaming)
   const control = await openControl(controlPath(home), stoppedNode)
-  const outcome = await findCib(path.join(tools, 'crm_ticket'), options)().write('shop', grant('revoked'))
+  const outcome = await findCib(() => path.join(tools, 'crm_ticket'), options)().write('shop', grant('revoked'))
   await control.close()
   expect(outcome).toMatchObject({ kind: 'NodeWrote' })
 })
@@ -69,7 +69,7 @@ test('a command is run as boothd runs crm_ticket', async () => {
   const [command, log] = [path.join(folder, 'command'), path.join(folder, 'log')]
   const state = 'State XML:\n\n<ticket_state id="shop" granted="true" expires="77" term="4"/>'
   writeFileSync(command, `#!/bin/sh\necho "$*" >> ${log}\necho '${state}'`, { mode: 0o755 })
-  const cib = findCib(command, options)()
+  const cib = findCib(() => command, options)()
   expect(await cib.read?.('shop')).toEqual({ term: 4, expires: 77 })
   await cib.write('shop', grant('granted'))
   expect(readFileSync(log, 'utf8')).toBe(

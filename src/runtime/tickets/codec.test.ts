@@ -12,7 +12,7 @@ const leader = fc.constantFrom(null, 1, 2, 3)
 const validFor = fc.nat()
 const offer = fc.option(fc.record({ value: fc.nat(), failback: fc.boolean(), nodes: fc.nat(999) }).map(one => rec(one)))
 const incarnation = fc.nat()
-const command = fc.constantFrom('ToRevoke', 'ToRelease')
+const command = fc.constantFrom('ToRevoke', 'ToRelease', 'ToEndHold')
 const progress = fc.constantFrom('Accepted', 'Completed', 'NotOwner', 'Unwanted')
 const messages = fc.oneof(
   fc.record({ kind: fc.constantFrom('AskStatus', 'AskStatement') }),
@@ -44,7 +44,7 @@ const messages = fc.oneof(
   }),
   fc.record({ kind: fc.constant('VoteFor'), leader, term, offer, incarnation: fc.constant(0) }),
   fc.record({ kind: fc.constant('VoteFor'), leader, term, offer: fc.constant(null), incarnation }),
-  fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat(), incarnation }),
+  fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat(), incarnation, holds: fc.option(fc.boolean()) }),
   fc.record({ kind: fc.constant('Update'), term, validFor }),
   fc.record({ kind: fc.constant('Revoke'), term, drained: fc.boolean(), incarnation }),
   fc.record({
@@ -55,6 +55,7 @@ const messages = fc.oneof(
     round: fc.nat(),
     blank: fc.boolean(),
     offer,
+    holds: fc.boolean(),
   }),
   fc.record({
     kind: fc.constant('Rejected'),

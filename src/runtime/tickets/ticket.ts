@@ -197,14 +197,16 @@ export function serveTicket(
       if (!view().candidacy.attributes.has(name)) host.sendSignal(rec({ kind: 'SetAttribute', name, value }))
   }
 
-  /** Sends an operator's command. Resolves with the first `final` result, or with `interim` after `ms`; other results are ignored. */
+  /** Sends an operator's command. Resolves with the first `final` result, or after `ms` with `Pending` if that has come, and else with `interim`. */
   function sendCommand(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
+    let latest = interim
     return new Promise(resolve => {
       const take = (given?: Answer): void => {
+        if (given?.result === 'Pending') latest = given.result
         if (given && ![...final, 'NotSaved'].includes(given.result)) return
         waiting.delete(take)
         cancel()
-        resolve(given ?? { result: interim })
+        resolve(given ?? { result: latest })
       }
       const cancel = clock.after(ms, () => take())
       waiting.add(take)
@@ -257,7 +259,7 @@ export function serveTicket(
     })
   }
 
-  const granting = ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking', 'MembersUnsettled', ...obstacles]
+  const granting = ['Success', 'Overgrant', 'NoSite', 'Revoking', 'MembersUnsettled', ...obstacles]
   return {
     status,
     grant,

@@ -107,7 +107,7 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     edit?.how === 'delete' ? [top, ...[...primitives].flatMap(([name, one]) => (one.top === top ? [name] : []))] : [],
   )
   const mentions = ({ attributes, children }: Tag): boolean =>
-    Object.values(attributes).some(value => deleted.has(value)) || children.some(mentions)
+    Object.entries(attributes).some(([key, value]) => key !== 'ticket' && deleted.has(value)) || children.some(mentions)
 
   function additionsTo({ name, attributes }: Tag): Tag[] {
     if (name === 'crm_config')

@@ -104,7 +104,7 @@ function foundingWarnings({ members, blank }: TicketView, nameOf: (id: NodeId) =
     ...(awaited.length === 0
       ? []
       : [
-          `this member has no state, so it counts only when ${awaited.sort().join(' and ')} has answered, with its cluster up and no hold. ` +
+          `this member has no state, so it waits for an answer from ${awaited.sort().join(' and ')}, with a running cluster and no hold. ` +
             'If you have made sure that no other site runs the service, use muster ticket grant --immediate',
         ]),
   ]
