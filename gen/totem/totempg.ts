@@ -202,6 +202,17 @@ export function body_(packet: Packed): Body {
   return Packet$({ kind: 'Packet', pieces: packet.pieces, goesOn: 0, continues: packet.continues })
 }
 
+/**
+ * A packet without its content. Decisions depend only on this, so that traces can mask the messages of applications.
+ */
+export function outline(given2: Body): List<number> {
+  if (given2.kind === 'Packet') {
+    const { pieces, goesOn, continues } = given2
+    return concat(List.of<number>(goesOn, continues), new List<number>(pieces.items.map(one => sizeOf(one))))
+  }
+  return List.of<number>()
+}
+
 export interface TotempgConfig {
   readonly wire: boolean
   /** The largest packet of the network, in bytes. */
@@ -304,14 +315,16 @@ function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   }
 }
 
-/** The ring has sent the open packet, so no more messages can be added to it. */
+/**
+ * The ring has sent the open packet, so no more messages can be added to it. An earlier packet with its outline closes it too.
+ */
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
   if (!x.asked(28, config.wire)) return x.refuse(28) // nothing is packed
   if (!x.asked(29, state.last !== null)) return x.refuse(29) // another one
   const open = state.last
   if (open !== null) {
-    if (!x.asked(30, same(of2.body, body_(open)))) return x.refuse(30) // another one
+    if (!x.asked(30, same(outline(of2.body), outline(body_(open))))) return x.refuse(30) // another one
     state.last = x.wrote(31, null)
   } else {}
 }
@@ -446,16 +459,16 @@ function onSyncDone(x: TotempgWork): void {
  */
 function sendBytes(x: TotempgWork, message: Bytes): void {
   const { config, state } = x
-  const most = int(packetCapacity(config.netmtu) - 2, '84:16')
+  const most = int(packetCapacity(config.netmtu) - 2, '90:16')
   const size2 = sizeOf(message)
   const open = state.last
   matched: {
     if (open !== null) {
-      if (x.asked(0, int(int(open.bytes + 2, '87:24') + size2, '87:24') <= packetCapacity(config.netmtu))) {
+      if (x.asked(0, int(int(open.bytes + 2, '93:24') + size2, '93:24') <= packetCapacity(config.netmtu))) {
         const both = Packed$({
           pieces: append(open.pieces, message),
           continues: open.continues,
-          bytes: int(int(open.bytes + 2, '88:73') + size2, '88:73'),
+          bytes: int(int(open.bytes + 2, '94:73') + size2, '94:73'),
         })
         x.emit(SendTogether$({
           kind: 'SendTogether',
@@ -471,26 +484,26 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
     {
       let at2: number = 0
       let continues: number = 0
-      for (let turn = 0; x.asked(2, int(at2 + most, '95:15') < size2); turn++) {
-        round(turn, 10000, '95:9')
-        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '96:54'))
+      for (let turn = 0; x.asked(2, int(at2 + most, '101:15') < size2); turn++) {
+        round(turn, 10000, '101:9')
+        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '102:54'))
         x.emit(Send$({
           kind: 'Send',
           body: Packet$({
             kind: 'Packet',
-            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '97:52'))),
+            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '103:52'))),
             goesOn: state.fragment,
             continues,
           }),
           urgent: state.synchronising,
         }))
         continues = state.fragment
-        at2 = int(at2 + most, '99:17')
+        at2 = int(at2 + most, '105:17')
       }
       const end = Packed$({
         pieces: List.of<Bytes>(cut(message, at2, size2)),
         continues,
-        bytes: int(int(2 + size2, '101:63') - at2, '101:63'),
+        bytes: int(int(2 + size2, '107:63') - at2, '107:63'),
       })
       x.emit(Send$({ kind: 'Send', body: body_(end), urgent: state.synchronising }))
       state.last = x.wrote(4, end)
@@ -566,7 +579,7 @@ function passMessage(x: TotempgWork, of2: SequencedMessage): void {
       // the ring unwraps encapsulated messages itself
       break matched
     }
-    unmatched('144:5')
+    unmatched('150:5')
   }
 }
 
@@ -587,15 +600,15 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '171:66')))
-        : itemAt(whole, i, '171:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '177:66')))
+        : itemAt(whole, i, '177:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : emptyAssembly(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '176:32'), '176:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '182:32'), '182:19')
     after = bytes > maxMessageBytes
       ? emptyAssembly(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
@@ -625,8 +638,8 @@ function bytesOf(event: RingEvent): number {
     const { message } = event
     return int(
       500 +
-        given(message.body, it => it.kind === 'Packet' ? sum(it.pieces.items.map(one => sizeOf(one)), '122:59') : 0),
-      '122:7',
+        given(message.body, it => it.kind === 'Packet' ? sum(it.pieces.items.map(one => sizeOf(one)), '128:59') : 0),
+      '128:7',
     )
   }
   return 500
@@ -640,8 +653,8 @@ function wholePayloads(given2: Body): List<Payload> {
   } else if (given2.kind === 'Packet') {
     const { pieces, goesOn, continues } = given2
     for (const i of indices(pieces).items) {
-      if ((i > 0 || continues === 0) && (int(i + 1, '131:43') < size(pieces) || goesOn === 0)) {
-        all = concat(all, decoded(itemAt(pieces, i, '132:32')))
+      if ((i > 0 || continues === 0) && (int(i + 1, '137:43') < size(pieces) || goesOn === 0)) {
+        all = concat(all, decoded(itemAt(pieces, i, '138:32')))
       }
     }
   } else {
@@ -669,38 +682,38 @@ const settings: Settings<TotempgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 87, column: 24, text: 'open.bytes + 2 + size <= packetCapacity(config.netmtu)' },
-  /* 1 */ { kind: 'assign', file, line: 90, column: 9, text: 'last := Some(both)', field: 'last' },
-  /* 2 */ { kind: 'while', file, line: 95, column: 15, text: 'at + most < size' },
-  /* 3 */ { kind: 'assign', file, line: 96, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
-  /* 4 */ { kind: 'assign', file, line: 103, column: 9, text: 'last := Some(end)', field: 'last' },
+  /* 0 */ { kind: 'where', file, line: 93, column: 24, text: 'open.bytes + 2 + size <= packetCapacity(config.netmtu)' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 9, text: 'last := Some(both)', field: 'last' },
+  /* 2 */ { kind: 'while', file, line: 101, column: 15, text: 'at + most < size' },
+  /* 3 */ { kind: 'assign', file, line: 102, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
+  /* 4 */ { kind: 'assign', file, line: 109, column: 9, text: 'last := Some(end)', field: 'last' },
   /* 5 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 43, column: 8, text: 'undelivered == []' },
   /* 6 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 44, column: 5, text: 'undelivered := append(undelivered, event)', field: 'undelivered' },
   /* 7 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 45, column: 5, text: 'undeliveredBytes := undeliveredBytes + bytesOf(event)', field: 'undeliveredBytes' },
   /* 8 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 46, column: 8, text: 'undeliveredBytes > config.queueBytes' },
   /* 9 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 47, column: 8, text: 'looksAhead' },
   /* 10 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 56, column: 10, text: 'event is MessageEvent(message)', reason: 'it is a configuration' },
-  /* 11 */ { kind: 'where', file, line: 146, column: 47, text: 'of.from in straggling and not synchronising' },
-  /* 12 */ { kind: 'if', file, line: 147, column: 12, text: 'continues == 0 or goesOn == 0' },
-  /* 13 */ { kind: 'assign', file, line: 147, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
-  /* 14 */ { kind: 'if', file, line: 148, column: 12, text: 'continues != 0' },
-  /* 15 */ { kind: 'if', file, line: 150, column: 12, text: 'continues != 0' },
-  /* 16 */ { kind: 'if', file, line: 164, column: 8, text: 'before.skipping' },
-  /* 17 */ { kind: 'if', file, line: 166, column: 15, text: 'continues != before.next' },
-  /* 18 */ { kind: 'if', file, line: 180, column: 8, text: 'synchronising' },
-  /* 19 */ { kind: 'assign', file, line: 180, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
-  /* 20 */ { kind: 'assign', file, line: 180, column: 63, text: 'open[peer] := after', field: 'open' },
-  /* 21 */ { kind: 'assign', file, line: 195, column: 5, text: 'last := None', field: 'last' },
-  /* 22 */ { kind: 'assign', file, line: 196, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 23 */ { kind: 'assign', file, line: 197, column: 5, text: 'open := open & members', field: 'open' },
-  /* 24 */ { kind: 'assign', file, line: 198, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
-  /* 25 */ { kind: 'if', file, line: 199, column: 8, text: 'config.wire' },
-  /* 26 */ { kind: 'assign', file, line: 199, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 27 */ { kind: 'if', file, line: 75, column: 8, text: 'config.wire' },
-  /* 28 */ { kind: 'when', file, line: 110, column: 10, text: 'config.wire', reason: 'nothing is packed' },
-  /* 29 */ { kind: 'when', file, line: 111, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
-  /* 30 */ { kind: 'when', file, line: 111, column: 33, text: 'of.body == body(open)', reason: 'another one' },
-  /* 31 */ { kind: 'assign', file, line: 112, column: 5, text: 'last := None', field: 'last' },
+  /* 11 */ { kind: 'where', file, line: 152, column: 47, text: 'of.from in straggling and not synchronising' },
+  /* 12 */ { kind: 'if', file, line: 153, column: 12, text: 'continues == 0 or goesOn == 0' },
+  /* 13 */ { kind: 'assign', file, line: 153, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
+  /* 14 */ { kind: 'if', file, line: 154, column: 12, text: 'continues != 0' },
+  /* 15 */ { kind: 'if', file, line: 156, column: 12, text: 'continues != 0' },
+  /* 16 */ { kind: 'if', file, line: 170, column: 8, text: 'before.skipping' },
+  /* 17 */ { kind: 'if', file, line: 172, column: 15, text: 'continues != before.next' },
+  /* 18 */ { kind: 'if', file, line: 186, column: 8, text: 'synchronising' },
+  /* 19 */ { kind: 'assign', file, line: 186, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
+  /* 20 */ { kind: 'assign', file, line: 186, column: 63, text: 'open[peer] := after', field: 'open' },
+  /* 21 */ { kind: 'assign', file, line: 201, column: 5, text: 'last := None', field: 'last' },
+  /* 22 */ { kind: 'assign', file, line: 202, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 23 */ { kind: 'assign', file, line: 203, column: 5, text: 'open := open & members', field: 'open' },
+  /* 24 */ { kind: 'assign', file, line: 204, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
+  /* 25 */ { kind: 'if', file, line: 205, column: 8, text: 'config.wire' },
+  /* 26 */ { kind: 'assign', file, line: 205, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 27 */ { kind: 'if', file, line: 81, column: 8, text: 'config.wire' },
+  /* 28 */ { kind: 'when', file, line: 116, column: 10, text: 'config.wire', reason: 'nothing is packed' },
+  /* 29 */ { kind: 'when', file, line: 117, column: 10, text: 'last is Some(open) and outline(of.body) == outline(body(open))', reason: 'another one' },
+  /* 30 */ { kind: 'when', file, line: 117, column: 33, text: 'outline(of.body) == outline(body(open))', reason: 'another one' },
+  /* 31 */ { kind: 'assign', file, line: 118, column: 5, text: 'last := None', field: 'last' },
   /* 32 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 51, column: 10, text: 'not looksAhead', reason: 'all payloads have been shown' },
   /* 33 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 52, column: 5, text: 'looksAhead := true', field: 'looksAhead' },
   /* 34 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 61, column: 10, text: 'undelivered != []', reason: 'the queue is empty' },
@@ -710,11 +723,11 @@ const sites: readonly Site[] = [
   /* 38 */ { kind: 'where', file: 'spec/totem/delivery-queue.mu', line: 70, column: 37, text: 'isDirect' },
   /* 39 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 78, column: 8, text: 'undelivered == []' },
   /* 40 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 81, column: 15, text: 'untilWarning > 0s or not armed(deliveryStall)' },
-  /* 41 */ { kind: 'if', file, line: 141, column: 8, text: 'config.queues' },
-  /* 42 */ { kind: 'if', file, line: 184, column: 8, text: 'config.queues' },
-  /* 43 */ { kind: 'if', file, line: 192, column: 8, text: 'config.queues' },
-  /* 44 */ { kind: 'assign', file, line: 203, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 45 */ { kind: 'assign', file, line: 204, column: 5, text: 'last := None', field: 'last' },
+  /* 41 */ { kind: 'if', file, line: 147, column: 8, text: 'config.queues' },
+  /* 42 */ { kind: 'if', file, line: 190, column: 8, text: 'config.queues' },
+  /* 43 */ { kind: 'if', file, line: 198, column: 8, text: 'config.queues' },
+  /* 44 */ { kind: 'assign', file, line: 209, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 45 */ { kind: 'assign', file, line: 210, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {

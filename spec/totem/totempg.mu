@@ -45,6 +45,12 @@ type Packed = { pieces: list<Bytes>, continues: int, bytes: int }
 
 fn body(packet: Packed): Body = Packet(packet.pieces, 0, packet.continues)
 
+/// A packet without its content. Decisions depend only on this, so that traces can mask the messages of applications.
+fn outline(given: Body): list<int> = match given {
+  Packet(pieces, goesOn, continues) => [goesOn, continues] + [sizeOf(one) for one in pieces]
+  _ => []
+}
+
 machine Totempg {
   config {
     wire: bool = false
@@ -105,10 +111,10 @@ machine Totempg {
     }
   }
 
-  /// The ring has sent the open packet, so no more messages can be added to it.
+  /// The ring has sent the open packet, so no more messages can be added to it. An earlier packet with its outline closes it too.
   on Sequenced(of) {
     when config.wire else "nothing is packed"
-    when last is Some(open) and of.body == body(open) else "another one"
+    when last is Some(open) and outline(of.body) == outline(body(open)) else "another one"
     last := None
   }
 

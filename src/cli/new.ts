@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { loadModel, simulate } from '../api/runtime.ts'
@@ -6,6 +7,7 @@ import type { TProgram } from '../lang/typed.ts'
 import { packed, tarballName } from '../project/pack.ts'
 import { templateFiles } from '../project/template.ts'
 import { conventionsOf } from '../project/tsconfig.ts'
+import { projectKey } from '../runtime/model/network/keys.ts'
 import { loadPortable } from '../spec-loader/load.ts'
 import { refuse } from './shared/refuse.ts'
 
@@ -13,12 +15,14 @@ import { refuse } from './shared/refuse.ts'
 export async function run(folder: string): Promise<number> {
   const tarball = `vendor/${tarballName()}`
   const files = templateFiles(folder, tarball)
-  const taken = [...files.keys(), tarball, 'spec', 'gen', 'traces']
+  const taken = [...files.keys(), tarball, projectKey, 'spec', 'gen', 'traces']
     .map(file => path.join(folder, file))
     .find(existsSync)
   if (taken !== undefined) return refuse(`${taken} already exists; choose a new folder`)
   try {
     write(folder, [...files, [tarball, packed()]])
+    mkdirSync(path.join(folder, path.dirname(projectKey)), { recursive: true, mode: 0o700 })
+    writeFileSync(path.join(folder, projectKey), randomBytes(32), { flag: 'wx', mode: 0o600 })
   } catch (error) {
     return refuse(`cannot create ${folder}: ${(error as Error).message.trim()}`)
   }

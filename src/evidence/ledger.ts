@@ -127,7 +127,7 @@ export function readLedger(file: string): Ledger | string {
 
 /** A mistake in the file must not turn a check off. */
 export function warnsOfInvariants(ledger: Ledger | string): boolean {
-  return typeof ledger !== 'string' && ledger.scenarioInvariants !== 'fail'
+  return typeof ledger !== 'string' && ledger.scenarioInvariants === 'warn'
 }
 
 /** Changes the file as it is now, because measurements take long and another one may have ended meanwhile. */

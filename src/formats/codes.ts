@@ -153,6 +153,11 @@ export const confCodes: Readonly<Record<string, { readonly title: string; readon
       'Each satellite needs its own name, and its own address or port. `parents` lists nodeids of the nodelist. A satellite for which no ' +
       'parent has room stays without one, so the capacities should suffice after a parent has failed.',
   },
+  CF028: {
+    title: 'Neither a key nor plaintext is chosen',
+    explanation:
+      'corosync sends plaintext by default. A Muster node contacts other hosts only with a key, or if the file says `crypto_cipher: none`.',
+  },
   CF030: {
     title: 'Invalid line in a fault script',
     explanation:

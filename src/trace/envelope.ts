@@ -113,6 +113,7 @@ const header = object({
   'clock?': object({ id: text, zero: ms }),
   'file?': text,
   'blank?': oneOf(true),
+  'masked?': oneOf(true),
   'lost?': text,
   'gap?': text,
   'clockStep?': ms,

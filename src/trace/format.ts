@@ -46,6 +46,8 @@ export interface Header {
   readonly observed?: true
   /** The version of the observations. */
   readonly observes?: 2 | typeof observationsVersion
+  /** Present if the messages of applications are masked (`masks/bodies.ts`). Up to 0.7.0 they are in clear. */
+  readonly masked?: true
   /** Names the monotonic clock that the processes of a machine share, and gives the time of the events at which it read 0. */
   readonly clock?: { readonly id: string; readonly zero: number }
   /** The lines of corosync.conf that list nodes, time the ring and decide quorum, as they were when the process started. */

@@ -17,7 +17,7 @@ export interface HeaderOptions {
   readonly saves?: SaveOrder
 }
 
-export type Origin = Pick<Header, 'observes' | 'clock' | 'file' | 'blank' | 'lost'>
+export type Origin = Pick<Header, 'observes' | 'masked' | 'clock' | 'file' | 'blank' | 'lost'>
 
 export interface RecordOptions extends HeaderOptions {
   /** Also record the changed fields, so that a mismatch can name the assignment. This adds about half to the size. */
@@ -25,7 +25,7 @@ export interface RecordOptions extends HeaderOptions {
 }
 
 /** Records one incarnation of a node. Each call returns one line without its newline, and the caller writes them in order. */
-interface Recorder {
+export interface Recorder {
   readonly header: () => string
   /** The header of a file that continues from here, for the node as it is configured now. */
   readonly resumption: (configured: Node) => string

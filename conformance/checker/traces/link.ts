@@ -1,5 +1,7 @@
+import type { SequencedMessage } from '../../../gen/totem/types.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { key } from '../../../src/core/value.ts'
+import { valueMask } from '../../../src/trace/masks/values.ts'
 
 /** What the network did to the messages whose sender and receiver were both being recorded. */
 export interface Traffic {
@@ -192,9 +194,17 @@ export class Link {
   }
 }
 
+/** A node that has lost the first fragment of a message masks the others, even if their sender has recorded them in clear. */
+function comparable(message: Named): Named {
+  let { of } = message as { readonly of?: SequencedMessage }
+  while (of?.body?.kind === 'Old') of = of.body.of
+  return message.kind === 'Mcast' && of?.body?.kind === 'Packet' && of.body.continues !== 0 ? mask(message) : message
+}
+const mask = valueMask()
+
 /** A hash of 53 bits, since runs are long and messages are large. */
 export function hashOf(message: Named): number {
-  const text = key(message)
+  const text = key(comparable(message))
   let a = 0x811c9dc5 | 0
   let b = 0x41c6ce57 ^ text.length
   for (let i = 0; i < text.length; i++) {

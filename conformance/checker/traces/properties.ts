@@ -12,6 +12,7 @@ import type { NodeState, Stack } from '../../../src/core/stack.ts'
 import { rec, same, type Value } from '../../../src/core/value.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
+import { valueMask } from '../../../src/trace/masks/values.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
 import { layersOf } from './layers/layers.ts'
 import type { Situation } from './layers/promises.ts'
@@ -58,6 +59,7 @@ interface Invariant {
 
 /** After a message without a recorded send, its receiver may be ahead of other nodes by as much as their clocks differ. */
 const unorderedMs = 60_000
+const mask = valueMask()
 
 class Properties {
   readonly #model: TModel
@@ -284,7 +286,7 @@ class Properties {
       const { machine, context } = monitor
       if (!machine.hears.some(shape => shape.name === signal.kind)) continue
       try {
-        const step = machine.step(context, monitor.state, { kind: 'signal', signal, at })
+        const step = machine.step(context, monitor.state, { kind: 'signal', signal: this.#comparable(signal), at })
         monitor.state = step.state
         for (const effect of step.effects)
           if (effect.kind === 'failed')
@@ -295,6 +297,11 @@ class Properties {
       }
     }
     return undefined
+  }
+
+  /** The traces of 0.7.0 have the messages of applications in clear, and may be checked together with later ones. */
+  #comparable(signal: Named): Named {
+    return this.#scope && ['body', 'bodies', 'payload'].some(name => name in signal) ? mask(signal) : signal
   }
 
   #checkAll(): Violation | undefined {

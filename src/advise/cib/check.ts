@@ -27,6 +27,7 @@ import { type CibFinding, finding, some } from './finding.ts'
 import { ignoredFindings } from './ignored.ts'
 import { ineffectiveFindings } from './ineffective.ts'
 import { leftoverFindings } from './leftovers.ts'
+import { operatorSettings } from './operator-settings.ts'
 import { type Loss, type Overview, overviewOf } from './overview.ts'
 import { placementFindings } from './placement-findings.ts'
 import { ignoredResources, rejectedFindings, schemaFindings } from './rejected.ts'
@@ -50,6 +51,8 @@ export interface CibCheck {
   readonly reasons: readonly string[]
   /** Messages about accepted findings that no longer occur. */
   readonly outdated: readonly string[]
+  /** The settings with which a resource may run twice, whatever the verdict. Absent if there are none. */
+  readonly waivers?: readonly string[]
   /** Absent where Pacemaker would refuse the file. */
   readonly explored?: Explored
 }
@@ -149,7 +152,16 @@ export async function checkCib(
   ]
   const counts = findings.some(one => one.severity !== 'note' && one.accepted === undefined)
   const verdict = counts ? 'violated' : reasons.length > 0 ? 'incomplete' : 'holds'
-  return { file, verdict, findings, reasons, outdated: reasons.length > 0 ? [] : outdated, explored }
+  const waivers = operatorSettings(root)
+  return {
+    file,
+    verdict,
+    findings,
+    reasons,
+    outdated: reasons.length > 0 ? [] : outdated,
+    ...(waivers.length > 0 && { waivers }),
+    explored,
+  }
 }
 
 /** The check of a corosync.conf reports this as `oneLoss`. Quorum settings in the text of a CIB get no such check. */

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { readXml } from '../../formats/cib/xml.ts'
 import { operatorSettings } from './operator-settings.ts'
+import { cibText } from './report.ts'
+import { checked } from './testing/checked.ts'
 
 const pair = (name, value) => `<nvpair id="${name}" name="${name}" value="${value}"/>`
 const meta = (name, value) => `<meta_attributes id="m">${pair(name, value)}</meta_attributes>`
@@ -31,3 +33,9 @@ test.each([
   op('monitor', 'ignore'),
   op('stop', 'block'),
 ])('%s needs no note', text => expect(noted(text)).toEqual([]))
+
+test('the verdict shows a setting that gives up a guarantee', async () => {
+  const waived = cibText(await checked({ options: { 'startup-fencing': 'false' } }))
+  expect(waived).toMatch(/holds, but a resource may run twice.*\n {2}not guaranteed with startup-fencing=false/)
+  expect(await checked({})).not.toHaveProperty('waivers')
+})

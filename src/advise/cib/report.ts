@@ -24,6 +24,7 @@ export function cibText(
     findings: all,
     reasons,
     outdated,
+    waivers = [],
     now = [],
   }: CibCheck & { readonly now?: readonly { readonly severity: string }[] },
   ink: Colours = terminal(),
@@ -33,7 +34,7 @@ export function cibText(
     return all
       .map(one => `${file}:${one.lines[0]}: ${ink.bad('error')}: ${one.meaning} Remedy: ${one.remedy}\n`)
       .join('')
-  const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
+  const mark = verdictMark(verdict, waivers.length > 0, ink)
   const { overview } = explored
   // If the status shows errors, a prediction from default settings would mislead.
   const troubled = overview.assumed && now.some(one => one.severity === 'error')
@@ -53,6 +54,7 @@ export function cibText(
     ...(first ?? []),
     ...[
       ...reasons,
+      ...waivers.map(one => `not guaranteed with ${one}`),
       ...(troubled ? [] : [`assuming: ${overview.assumptions.map(assumptionText).join('; ')}`]),
       ...predicted,
     ].flatMap(one => wrapped(`  ${one}`, 4)),
@@ -65,6 +67,11 @@ export function cibText(
     ...outdated.map(one => `  ${one}`),
   ]
   return `${lines.join('\n')}\n`
+}
+
+function verdictMark(verdict: CibCheck['verdict'], isWaived: boolean, ink: Colours): string {
+  if (verdict !== 'holds') return ink.bad(verdict)
+  return isWaived ? ink.bold('holds, but a resource may run twice') : ink.good(verdict)
 }
 
 /** The placement and the node losses alone, for a reader who waits for the verdict. */

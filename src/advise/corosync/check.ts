@@ -16,6 +16,7 @@ import type { CheckLimits } from '../../explore-runner/explore-models.ts'
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import { bySeverity } from '../../report/severity.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
+import { plaintextWarnings } from '../../runtime/control/plaintext.ts'
 import { print } from '../../spec-loader/problems.ts'
 import { readAccepted, withAccepted } from './accepted.ts'
 import { differences } from './differ.ts'
@@ -48,7 +49,7 @@ const defaultFaults = 2
 export async function checkConf(file: string, options: AdviceOptions): Promise<CheckedConf | string> {
   const { conf, diagnostics, text } = await loadAnyConf(file)
   const missing = conf ? ignoredOptions(conf, 'explored') : []
-  const allDiagnostics = [...diagnostics, ...missing]
+  const allDiagnostics = [...diagnostics, ...missing, ...(conf ? plaintextWarnings(conf) : [])]
   if (!conf) return print(allDiagnostics, new Map([[file, text]]))
   if (allDiagnostics.length > 0) options.tell?.(print(allDiagnostics, new Map([[file, text]])))
   const faults = options.faults ?? defaultFaults

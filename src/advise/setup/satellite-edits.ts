@@ -9,8 +9,8 @@ import { type NodelistEdit, nameOf } from './nodelist-edits.ts'
 /** Satellites get ids from here on, which leaves the lower ones to the ring. */
 const firstId = 101
 
-/** Appends a satellite, and the section `satellites` if there is none. Throws `WrongRequest`. */
-export function withSatellite(conf: CorosyncConf, text: string, added: NewNode): NodelistEdit {
+/** Appends a satellite, and the section `satellites` with `keyfile` if there is none. Throws `WrongRequest`. */
+export function withSatellite(conf: CorosyncConf, text: string, added: NewNode, keyfile: string): NodelistEdit {
   const [address = '', second] = added.addresses
   if (second !== undefined) throw new WrongRequest('a satellite has one address')
   const others = [...conf.nodes, ...(conf.satellites?.nodes ?? [])]
@@ -33,7 +33,13 @@ export function withSatellite(conf: CorosyncConf, text: string, added: NewNode):
   const end = sections.findLast(one => one.name === 'satellites')?.lastLine
   const edit =
     end === undefined
-      ? inserted(source, sections.at(-1)?.lastLine ?? 0, ['', 'satellites {', ...own, '}'])
+      ? inserted(source, sections.at(-1)?.lastLine ?? 0, [
+          '',
+          'satellites {',
+          `${step}keyfile: ${keyfile}`,
+          ...own,
+          '}',
+        ])
       : inserted(source, end - 1, own)
   return { node: { id, name: added.name, address, votes: 0 }, edit: joined([edit, ...nextVersion(source)]), notes: [] }
 }

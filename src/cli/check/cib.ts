@@ -3,7 +3,6 @@ import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { QuorumSources } from '../../advise/cib/assumptions.ts'
 import { type CibCheck, checkCib } from '../../advise/cib/check.ts'
-import { operatorSettings } from '../../advise/cib/operator-settings.ts'
 import type { Overview } from '../../advise/cib/overview.ts'
 import { cibJson, cibText, earlyText } from '../../advise/cib/report.ts'
 import { checkedOf } from '../../advise/cib/summary.ts'
@@ -19,7 +18,6 @@ import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
 import { troublesText } from '../../report/troubles-text.ts'
-import { printable } from '../../runtime/resources/agents/results.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { packageRoot } from '../../spec-loader/load.ts'
 import { type OpenedCib, openCib } from '../shared/load-cib.ts'
@@ -137,16 +135,7 @@ async function openLive(state: string | undefined, output: NodeJS.WriteStream): 
   const { fromRunning, runningCib } = await import('../shared/live.ts')
   const root = await runningCib(state)
   output.write(troublesText(await fromRunning(state, node => node<ResourcesStatus>({ do: 'resources' }))))
-  output.write(settingsText(operatorSettings(root)))
   return { root, diagnostics: [], findings: '' }
-}
-
-function settingsText(settings: readonly string[]): string {
-  const items = settings.map(one => `  * ${printable(one)}\n`).join('')
-  return (
-    items &&
-    `With these settings, it is up to you that no resource runs twice. They do not change the verdict:\n${items}\n`
-  )
 }
 
 function reportText(format: ReportRequest['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {

@@ -61,7 +61,7 @@ export async function checkModels(
     const [model, second] = models
     if (!model || second) return refuse('--path requires exactly one model; name it after its file')
     const { replayPath } = await import('./replay-path.ts')
-    return replayPath(close(model, specs.program, machineOf), options.path, options.mustHold === true)
+    return replayPath(close(model, specs.program, machineOf), options.path)
   }
   if (options.mustHold) return refuse('--must-hold requires --path')
   const wanted = (options.report ?? []).map(parseReportRequest)

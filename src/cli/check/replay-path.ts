@@ -6,8 +6,8 @@ import { wrapped } from '../../report/check-text.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes } from '../shared/verdict-code.ts'
 
-/** `muster check --path`: prints the steps of a run, and what it violates. Only with `mustHold` does a violation change the exit code. */
-export function replayPath(model: ClosedModel, given: string, mustHold: boolean): number {
+/** `muster check --path`: prints the steps of a run, and what it violates. The exit codes are those of a search. */
+export function replayPath(model: ClosedModel, given: string): number {
   const path = given.split('/').map(Number)
   if (path.some(one => !Number.isSafeInteger(one) || one < 0))
     return refuse('--path takes action indices such as 0/3/1')
@@ -25,10 +25,10 @@ export function replayPath(model: ClosedModel, given: string, mustHold: boolean)
     ...(violations.length === 0 && !stuck && limit === undefined ? ['This run violates nothing.'] : []),
   ]
   for (const line of lines) process.stdout.write(`${line}\n`)
-  if (mustHold && violations.length > 0) return exitCodes.violated
+  if (violations.length > 0) return exitCodes.violated
   if (stuck)
     return refuse(`step ${stuck.at + first}: there are ${stuck.choices} actions here, 0 to ${stuck.choices - 1}`)
-  return mustHold && limit !== undefined ? exitCodes.incomplete : 0
+  return limit !== undefined ? exitCodes.incomplete : 0
 }
 
 function whenText({ property, after }: PathViolation, first: number): string {

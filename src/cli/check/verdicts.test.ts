@@ -34,7 +34,7 @@ describe('a runtime error is a violation', () => {
     'of `%s` in every kind of search, and in a replay',
     async clause => {
       const { run } = project(`model M of Base { ${clause} }`)
-      for (const command of [...searches, ...walks, ['check', '--path', '0/0', '--must-hold']])
+      for (const command of [...searches, ...walks, ['check', '--path', '0/0']])
         expect(await run(...command, 'M'), command.join(' ')).toMatchObject({
           status: 1,
           stdout: expect.stringContaining('bad is violated'),
@@ -46,8 +46,7 @@ describe('a runtime error is a violation', () => {
     const { run } = project(
       'model A of Base { within w: 1.queue[0] <= 5 } model M of Base { refines same: A { 1.steps as 1.steps } }',
     )
-    for (const more of [[], ['--path', '0/0/0', '--must-hold']])
-      expect((await run('check', 'M', ...more)).status).toBe(1)
+    for (const more of [[], ['--path', '0/0/0']]) expect((await run('check', 'M', ...more)).status).toBe(1)
   })
 
   test('of a bound in a scenario', async () => {
@@ -66,14 +65,14 @@ describe('a replayed counterexample', () => {
   ])('of `%s` names its property', async (clause, text) => {
     const { run } = project(`model Fast of Base { nodes { eager: true } } model M of Base { ${clause} }`)
     const [, path] = /--path (\S+)/.exec((await run('check', 'M')).stdout)
-    expect(await run('check', 'M', '--path', path)).toMatchObject({ status: 0, stdout: expect.stringContaining(text) })
+    expect(await run('check', 'M', '--path', path)).toMatchObject({ status: 1, stdout: expect.stringContaining(text) })
     expect((await run('check', 'M', '--path', path, '--must-hold')).status).toBe(1)
   })
 
   test('passes once the spec is repaired, unless the run no longer exists', async () => {
     const { run } = project('model M of Base { always few: 1.steps <= 3  eventually done: 1.steps == 3 }')
     for (const path of ['0', '0/0/0'])
-      expect(await run('check', 'M', '--path', path, '--must-hold')).toMatchObject({
+      expect(await run('check', 'M', '--path', path)).toMatchObject({
         status: 0,
         stdout: expect.stringContaining('violates nothing'),
       })

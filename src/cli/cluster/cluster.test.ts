@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -16,6 +16,19 @@ test('a node that does not start in time ends the run with a plain message and e
   const { exit, text } = await printed(() => run({ config, directory, seed: 1, startLimit: 0 }), directory)
   expect(text).toMatch(/^muster cluster: node \d did not start within 0 s\./m)
   expect(exit).toBe(2)
+})
+
+test('the nodes get test agents, unless the real ones are asked for', async () => {
+  const config = path.join(packageRoot(), 'conformance/examples/three-nodes.conf')
+  const cib = path.join(directory, 'site.xml')
+  const resources = '<resources><primitive id="power" class="stonith" type="fence_absent"/></resources>'
+  writeFileSync(cib, `<cib><configuration><crm_config/><nodes/>${resources}<constraints/></configuration></cib>`)
+  const agents = []
+  for (const realAgents of [false, true]) {
+    await printed(() => run({ config, cib, realAgents, directory, seed: 1, startLimit: 0 }), directory)
+    agents.push(readFileSync(path.join(directory, 'trial-cib.xml'), 'utf8').match(/fence_\w+/g))
+  }
+  expect(agents).toEqual([['fence_muster'], ['fence_absent']])
 })
 
 test('a missing answer is a timeout, and a refusal is not', async () => {

@@ -8,10 +8,13 @@ import { report } from '../../../conformance/checker/traces/report.ts'
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { shellWord } from '../../core/shell.ts'
+import { printVerbatim } from '../../formats/cib/verbatim.ts'
+import { type Element, readVerbatim } from '../../formats/cib/xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { readText } from '../../formats/input/files.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../launch/cluster.ts'
 import { Timeout } from '../../launch/processes.ts'
+import { withTestAgents } from '../../launch/test-agents.ts'
 import { verdictText } from '../../launch/verdict.ts'
 import { makeTrustedFolder } from '../../os/trust.ts'
 import { standingLabels } from '../../report/views-text.ts'
@@ -38,6 +41,8 @@ export interface ClusterOptions {
   readonly views?: string
   /** The CIB file whose resources the nodes run. */
   readonly cib?: string
+  /** The nodes call the agents and alerts that the CIB names, instead of the test agents. */
+  readonly realAgents?: boolean
   /** The time limit for starting a node, in milliseconds; the default is 30 s. */
   readonly startLimit?: number
   /** The time limit for the recovery after the script, in milliseconds. */
@@ -103,6 +108,8 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
   const directory = prepareFolder(options.directory)
   if (typeof directory !== 'string')
     return { kind: 'refused', diagnostics: [], why: `muster cluster: ${directory.wrong}\n` }
+  const trial = cib && (await trialCib(cib.text, directory, conf, options, progress))
+  if (trial && !trial.cluster) return { kind: 'refused', diagnostics: trial.diagnostics, why: trial.findings }
   const repeat = repeatCommand(options, seed)
   progress(`reproduce: ${repeat}`)
   const ran = await runProcesses({
@@ -112,7 +119,7 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
     folder: directory,
     progress,
     ...(options.views !== undefined && withViews(options.views, progress)),
-    ...(options.cib !== undefined && cib?.cluster && { cib: { file: options.cib, cluster: cib.cluster } }),
+    ...(trial?.cluster && { cib: { file: path.join(directory, cibName), cluster: trial.cluster } }),
     ...(options.recoveryLimit !== undefined && { recoveryLimit: options.recoveryLimit }),
     ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
   }).catch((error: unknown) => {
@@ -127,6 +134,25 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
   if (!program) throw new Error('the specs have errors: muster check says which')
   const judgement = conform(ran.traces.filter(existsSync), await linkRelease(program))
   return { kind: 'ran', directory, seed, faults: planned.acts, repeat, run: ran, judgement }
+}
+
+const cibName = 'trial-cib.xml'
+
+/** Writes the CIB that the nodes run into the folder of the run, and loads it. */
+function trialCib(
+  text: string,
+  folder: string,
+  conf: CorosyncConf,
+  { realAgents }: ClusterOptions,
+  progress: (line: string) => void,
+): ReturnType<typeof loadCib> {
+  const file = path.join(folder, cibName)
+  const given = readVerbatim(text, file).root as Element
+  const { root, replaced } = realAgents ? { root: given, replaced: [] } : withTestAgents(given)
+  if (replaced.length > 0)
+    progress(`test agents stand in for those of ${replaced.join(', ')}; --real-agents would call the real ones`)
+  writeFileSync(file, printVerbatim(root), { mode: 0o600 })
+  return loadCib(file, membersOf(conf))
 }
 
 function withViews(group: string, print: (line: string) => void): Pick<RunOptions, 'more' | 'beside'> {
@@ -192,9 +218,13 @@ function prepareFolder(wanted: string | undefined): string | { readonly wrong: s
   return folder
 }
 
-function repeatCommand({ config, faultScript, duration, views, cib }: ClusterOptions, seed: number): string {
+function repeatCommand(
+  { config, faultScript, duration, views, cib, realAgents }: ClusterOptions,
+  seed: number,
+): string {
   const more = [
     cib === undefined ? '' : ` --cib ${shellWord(cib)}`,
+    realAgents ? ' --real-agents' : '',
     views === undefined ? '' : ` --views ${shellWord(views)}`,
     faultScript === undefined ? '' : ` --fault-script ${shellWord(faultScript)}`,
     duration === undefined ? '' : ` --duration ${duration}`,

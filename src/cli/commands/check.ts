@@ -41,7 +41,7 @@ export const check: Verb = new Verb(
   .optionsGroup('For models:')
   .option(...spec)
   .option('--path <indices>', 'replay a path such as 0/3/1 instead of searching')
-  .option('--must-hold', 'with --path: exit 1 if that run violates a property')
+  .option('--must-hold', 'with --path: exit 1 if that run violates a property (the default)')
   .addOption(
     new Option(
       '--search <how>',

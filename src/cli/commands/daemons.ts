@@ -129,7 +129,8 @@ export const cluster: Verb = new Verb(
   .option('--duration <seconds>', 'how long to run', wholeNumber)
   .option('--directory <folder>', 'folder for traces and state')
   .option('--views <group>', 'add this group with views, and run one member process per node')
-  .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
+  .option('--cib <file>', 'run the resources of this CIB, with test agents in the place of its own')
+  .option('--real-agents', "call the CIB's own agents and alerts, which act on real services and machines")
   .option(...json)
   .action(async (options, verb) => {
     // As a required option, it would hide the error for a stray operand.

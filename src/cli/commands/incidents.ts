@@ -86,7 +86,7 @@ export const report: Verb = new Verb(
     repeated,
   )
   .addOption(new Option('--local', 'collect only this machine').conflicts('node'))
-  .option('--trace-secrets', "also take the traces of a node below Pacemaker, which have its CIB's passwords")
+  .option('--trace-secrets', 'also take traces of 0.7.0 and earlier, which have the messages of applications in clear')
   .optionsGroup('For other paths, on every machine:')
   .option(...states)
   .option('--config <file>', 'the corosync.conf or booth.conf; may be given for each', repeated)

@@ -42,5 +42,11 @@ export const run: Verb = runOptions(
   .addOption(
     new Option('--transport <name>', "override the transport implied by the model's links").choices(['udp', 'tcp']),
   )
+  .option(
+    '--authkey <file>',
+    'key file; may be repeated, and the first is used for sending (default beyond loopback: .muster/authkey)',
+    repeated,
+  )
+  .option('--plaintext', 'use no key, also beyond loopback')
   .option('--state <folder>', 'folder for persistent state (default: .muster/MODEL)')
   .action(async (model, options) => setExitCode((await import('../run/run.ts')).run(model, options)))

@@ -14,7 +14,8 @@ import {
   type Promises,
   type ViewGroups,
 } from '../../runtime/control/configure.ts'
-import { isLoopback, type Listen, readListen } from '../../runtime/control/metrics-server.ts'
+import { type Listen, readListen } from '../../runtime/control/metrics-server.ts'
+import { plaintextRefusal, remoteAddressOf } from '../../runtime/control/plaintext.ts'
 import { realSystem } from '../../runtime/daemon/system.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import { type Live, startLive } from '../../runtime/node/live.ts'
@@ -26,7 +27,6 @@ import { planLimitsOf } from '../../runtime/resources/planning/limits.ts'
 import { checkPlanCost } from '../../runtime/resources/planning/plan-cost.ts'
 import type { WatchdogDevice } from '../../runtime/resources/watchdog/device.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
-import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { ambiguousFamily, resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parent-service.ts'
@@ -177,9 +177,9 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
   const { encrypted } = conf.totem
   if (options.authkey && !encrypted)
     return fail(`${conf.file}: --authkey requires encryption in the configuration: \`crypto_cipher: aes256\``, misuse)
-  const remoteAddress = [...addresses.values()].find(address => !isLoopback(address))
-  if (isCipherUnset(conf) && remoteAddress !== undefined)
-    return fail(plaintextRefusal(conf.file, remoteAddress), misuse)
+  const remoteAddress = remoteAddressOf(conf, addresses.values())
+  const refusal = plaintextRefusal(conf, remoteAddress)
+  if (refusal !== undefined) return fail(refusal, misuse)
   const log = logger(self, `node ${self}`, options.json === true)
   if (!encrypted && remoteAddress !== undefined)
     log(
@@ -305,24 +305,12 @@ function viewGroups(
   return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 
-/** Applies the startup check against unintended plaintext to the nodes of a reloaded configuration. */
+/** Applies the startup check against unintended plaintext to a reloaded configuration. A reload may leave the first one's crypto in force. */
 function plaintextCheck(first: CorosyncConf): Running['objection'] {
-  return ({ file }, addresses) => {
-    const remoteAddress = [...addresses.values()].find(address => !isLoopback(address))
-    return isCipherUnset(first) && remoteAddress !== undefined ? plaintextRefusal(file, remoteAddress) : undefined
+  return (conf, addresses) => {
+    const remote = remoteAddressOf(conf, addresses.values())
+    return plaintextRefusal(conf, remote) ?? plaintextRefusal(first, remote)
   }
-}
-
-/** Whether the file chooses neither encryption nor plaintext. For knet, corosync's default applies instead. */
-function isCipherUnset(conf: CorosyncConf): boolean {
-  return !conf.totem.encrypted && !conf.totem.plain && !usableKnet(conf)
-}
-
-function plaintextRefusal(file: string, address: string): string {
-  return (
-    `${file}: crypto_cipher is not set, so traffic to ${address} could be forged; ` +
-    'set `crypto_cipher: aes256` in `totem` to encrypt it, or `crypto_cipher: none` to allow plaintext'
-  )
 }
 
 function noSuchNode(conf: CorosyncConf, options: NodeOptions): string {

@@ -9,12 +9,12 @@ import { segmentText } from '../../trace/segments.ts'
 import { localMembers } from './local.ts'
 
 /** Collects from a daemon with two recordings, each of which gets an event when the status is asked for. */
-async function collect(clock = realSystem.clock) {
+async function collect(clock = realSystem.clock, header = 'header', traceSecrets = false) {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-local-'))
   const traces = recorders({ folder, log: () => {}, storeLimit: 2 ** 20 }, { ...realSystem, clock })
   const hosts = ['a', 'b'].map(name => traces.open(name, undefined))
   function status() {
-    for (const { store, traceTime } of hosts) if (store.admits(traceTime(), () => ['header'])) store.append('latest')
+    for (const { store, traceTime } of hosts) if (store.admits(traceTime(), () => [header])) store.append('latest')
   }
   const handlers = { ...traces.requests, status }
   const answer = request => handlers[request.do]?.() ?? { error: 'unknown' }
@@ -22,7 +22,10 @@ async function collect(clock = realSystem.clock) {
   onTestFinished(() => Promise.all([traces.close(), control.close()]).then(() => rmSync(folder, { recursive: true })))
 
   const [texts, problems] = [[], []]
-  for await (const { name, content } of localMembers({ state: [folder], config: [], log: [], since: 0 }, problems))
+  for await (const { name, content } of localMembers(
+    { state: [folder], config: [], log: [], since: 0, traceSecrets },
+    problems,
+  ))
     if (name.endsWith('.gz')) texts.push(segmentText(content).toString())
   return { texts, problems }
 }
@@ -35,4 +38,16 @@ test('traces that are not written within ten seconds are named as incomplete', a
   const after = (ms, fire) => (ms === 10_000 ? realSystem.clock.after(0, fire) : () => {})
   const { problems } = await collect({ ...realSystem.clock, after })
   expect(problems).toEqual([expect.stringContaining('lack the latest steps')])
+})
+
+test('a trace with the messages of applications in clear is taken only on request', async () => {
+  const machines = [{ name: 'Cpg', module: 'groups/cpg', hash: '0123456789abcdef' }]
+  const old = { muster: 'trace', version: 3, node: 1, incarnation: 0, stack: 'Corosync', machines, config: { Cpg: {} } }
+  const { clock } = realSystem
+  expect(await collect(clock, JSON.stringify(old))).toEqual({
+    texts: [],
+    problems: [expect.stringContaining('--trace-secrets')],
+  })
+  expect((await collect(clock, JSON.stringify(old), true)).texts).toHaveLength(2)
+  expect((await collect(clock, JSON.stringify({ ...old, masked: true }))).texts).toHaveLength(2)
 })

@@ -3,15 +3,16 @@ import { existsSync, readFileSync } from 'node:fs'
 import { arch, hostname, networkInterfaces, release, type } from 'node:os'
 import path from 'node:path'
 import { leadInMs } from '../../../conformance/checker/traces/conform.ts'
+import { firstHeaderOf } from '../../../conformance/checker/traces/segments.ts'
 import { looksLikeBooth } from '../../formats/booth/booth-conf.ts'
 import { type Element, readXml } from '../../formats/cib/xml.ts'
 import { resourcesText } from '../../report/resources-text.ts'
 import { printStatus } from '../../report/status-text.ts'
 import { ask, controlPath } from '../../runtime/control/control.ts'
 import type { Status } from '../../runtime/control/event-log.ts'
-import { systemFolders } from '../../runtime/control/state-folder.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { packageVersion } from '../../spec-loader/project.ts'
+import { carriesGroups } from '../../trace/masks/steps.ts'
 import { recheckFolder, verdictFile } from '../../trace/rechecks.ts'
 import { segmentsIn, segmentsOver, storeFolder } from '../../trace/segments.ts'
 import { foldersIn, stateFolders } from '../shared/stores.ts'
@@ -59,10 +60,8 @@ export async function* localMembers(options: ReportOptions, problems: string[]):
   for (const [i, state] of states.entries()) {
     const [folder, cib] = [i === 0 ? 'state' : `state-${i + 1}`, cibs.get(state)]
     if (cib) yield { name: `${folder}/cib.xml`, content: maskedCib(cib, conceal) }
-    const isWithheld = !cib && !options.traceSecrets && isBelowPacemaker(state)
-    if (isWithheld)
-      problems.push("the traces are left out, since they have Pacemaker's CIB in clear: --trace-secrets takes them")
-    const traces = isWithheld ? [] : [tracesOf(state, options, problems), rechecksOf(state, conceal)]
+    const take = segmentTaker(state, options, problems)
+    const traces = [tracesOf(state, options, problems, take), rechecksOf(state, conceal, take)]
     for (const part of [statusOf(state, conceal), ...traces])
       for await (const { name, content } of attempt(state, part)) yield { name: `${folder}/${name}`, content }
   }
@@ -74,13 +73,16 @@ export function machineId({ state }: ReportOptions): string {
   return createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 16)
 }
 
-/** Pacemaker sends its CIB through a process group. Masked messages could not be replayed. */
-function isBelowPacemaker(state: string): boolean {
-  return (
-    path.resolve(state) === systemFolders.node &&
-    existsSync(storeFolder(state)) &&
-    existsSync('/var/lib/pacemaker/cib/cib.xml')
-  )
+type TakeSegment = (file: string) => Generator<Member>
+
+/** Up to 0.7.0, a segment has the messages of process groups in clear, and below Pacemaker those include its CIB. */
+function segmentTaker(state: string, { traceSecrets }: ReportOptions, problems: string[]): TakeSegment {
+  const problem = `the traces of 0.7.0 and earlier in ${state} are left out, since they have the messages of applications in clear: --trace-secrets takes them`
+  return function* (file) {
+    const header = traceSecrets ? undefined : firstHeaderOf([file])
+    if (!header || header.masked || !carriesGroups(header.machines)) yield* ifPresent(file, path.relative(state, file))
+    else if (!problems.includes(problem)) problems.push(problem)
+  }
 }
 
 function versions(): string {
@@ -128,7 +130,12 @@ async function* statusOf(state: string, conceal: Conceal): AsyncGenerator<Member
 }
 
 /** A running daemon has its latest steps in memory, although its log and status already show them. */
-async function* tracesOf(state: string, { since, until }: ReportOptions, problems: string[]): AsyncGenerator<Member> {
+async function* tracesOf(
+  state: string,
+  { since, until }: ReportOptions,
+  problems: string[],
+  take: TakeSegment,
+): AsyncGenerator<Member> {
   const waited = await answerOf<{ readonly done: boolean }>(state, { do: 'traces-wait' }, tracesWaitMs)
   if (!(waited instanceof Error) && !waited.done)
     problems.push(`the traces in ${state} lack the latest steps, because the disk is too slow`)
@@ -137,18 +144,18 @@ async function* tracesOf(state: string, { since, until }: ReportOptions, problem
       since: since - leadInMs,
       until,
     }))
-      yield* ifPresent(file, path.relative(state, file))
+      yield* take(file)
 }
 
 /** The evidence of a rejection is taken whatever its age. */
-function* rechecksOf(state: string, conceal: Conceal): Generator<Member> {
-  const take = (file: string, mask?: Conceal): Generator<Member> => ifPresent(file, path.relative(state, file), mask)
+function* rechecksOf(state: string, conceal: Conceal, takeSegment: TakeSegment): Generator<Member> {
+  const take = (file: string): Generator<Member> => ifPresent(file, path.relative(state, file), conceal)
   for (const name of foldersIn(recheckFolder(state))) {
-    yield* take(verdictFile(state, name), conceal)
+    yield* take(verdictFile(state, name))
     for (const evidence of foldersIn(recheckFolder(state, name))) {
       const folder = path.join(recheckFolder(state, name), evidence)
-      yield* take(path.join(folder, 'rejection.txt'), conceal)
-      for (const file of segmentsIn(folder)) yield* take(file)
+      yield* take(path.join(folder, 'rejection.txt'))
+      for (const file of segmentsIn(folder)) yield* takeSegment(file)
     }
   }
 }

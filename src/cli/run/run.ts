@@ -25,6 +25,8 @@ export interface Options {
   readonly port?: number
   readonly listen?: string
   readonly transport?: 'udp' | 'tcp'
+  readonly authkey?: readonly string[]
+  readonly plaintext?: boolean
   readonly state?: string
   readonly seed?: number
   readonly runs?: number

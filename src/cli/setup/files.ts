@@ -8,6 +8,9 @@ export const installedFiles = {
   cib: 'etc/muster/cib.xml',
 } as const
 
+/** The key of the satellites, with which none of them can join the ring. */
+export const satelliteKeyFile = 'etc/muster/satellite.key'
+
 export interface Draft {
   readonly file: string
   readonly content: Uint8Array

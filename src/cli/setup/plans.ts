@@ -19,7 +19,7 @@ import { systemFolders } from '../../runtime/control/state-folder.ts'
 import { admit } from '../../runtime/resources/admission.ts'
 import { localNodeOf } from '../shared/daemon.ts'
 import { membersOf } from '../shared/load-cib.ts'
-import { type Draft, exists, installedFiles } from './files.ts'
+import { type Draft, exists, installedFiles, satelliteKeyFile } from './files.ts'
 import {
   type Step,
   stepsToAdd,
@@ -44,6 +44,8 @@ export interface Plan {
 /** The size that corosync-keygen gives a key. */
 const keyBytes = 256
 
+const keyDraft = (file: string): Draft => ({ file, content: randomBytes(keyBytes), mode: 0o600 })
+
 /** Throws `WrongRequest`. */
 export function newCluster(root: string, name: string, words: readonly string[]): Plan {
   const files = filesBelow(root)
@@ -58,7 +60,7 @@ export function newCluster(root: string, name: string, words: readonly string[])
     conf,
     drafts: [
       { file: files.conf, content: Buffer.from(texts.conf), mode: 0o644 },
-      { file: files.key, content: randomBytes(keyBytes), mode: 0o600 },
+      keyDraft(files.key),
       // Passwords of fence devices may be added to it.
       { file: files.cib, content: Buffer.from(texts.cib), mode: 0o600 },
     ],
@@ -87,7 +89,7 @@ export async function changedCluster(
       ? undefined
       : change === 'remove'
         ? withoutSatellite(before, text, word)
-        : withSatellite(before, text, parseNode(word))
+        : withSatellite(before, text, parseNode(word), `/${satelliteKeyFile}`)
   const { node, edit, notes } =
     ofSatellite ?? (change === 'add' ? withNode(before, text, parseNode(word)) : withoutNode(before, text, word))
   const isRemoval = change === 'remove'
@@ -99,6 +101,8 @@ export async function changedCluster(
   const cib = change === 'add satellite' ? [] : changedCib(files.cib, node, change)
   const key = path.relative('/', before.totem.keyfile ?? `/${installedFiles.key}`)
   const satelliteKey = path.relative('/', conf.satellites?.keyfile ?? `/${key}`)
+  const firstKeys = conf.satellites && !before.satellites ? [satelliteKey] : []
+  const keys = firstKeys.map(file => path.join(root, file)).filter(file => !exists(file))
   const origin = {
     root,
     local: localOf(root, [...new Set([...before.nodes, ...(before.satellites?.nodes ?? []), node])]),
@@ -108,13 +112,13 @@ export async function changedCluster(
         ...(ofSatellite ? [] : [key, installedFiles.cib]),
         ...(conf.satellites ? [satelliteKey] : []),
       ]),
-    ].filter(file => exists(path.join(root, file))),
-    edited: [installedFiles.conf, ...cib.map(() => installedFiles.cib)],
+    ].filter(file => firstKeys.includes(file) || exists(path.join(root, file))),
+    edited: [installedFiles.conf, ...cib.map(() => installedFiles.cib), ...firstKeys],
   }
   return {
     conf,
     before,
-    drafts: [{ file: files.conf, content }, ...cib],
+    drafts: [{ file: files.conf, content }, ...cib, ...keys.map(keyDraft)],
     preview: unifiedDiff(text, edit, files.conf),
     notes,
     steps: ofSatellite

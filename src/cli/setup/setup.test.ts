@@ -160,6 +160,10 @@ test('satellites are added and removed, and every other line of the file stays',
   expect(first.stdout).toMatch(
     /restart muster\n.*root@192.0.2.101 systemctl enable --now muster-satellite\n.*muster satellite add s1/s,
   )
+  const copied = (address: string) => first.stdout.match(new RegExp(`-cf - (.*) \\| ssh root@${address} `))?.[1]
+  for (const address of ['192.0.2.1', '192.0.2.101'])
+    expect(copied(address)).toBe('etc/corosync/corosync.conf etc/muster/satellite.key')
+  expect(read('etc/muster/satellite.key')).not.toBe(read('etc/corosync/authkey'))
   expect((await inPlace('add --satellite s2=192.0.2.102')).stdout).toMatch(/Reload the nodes/)
   expect(read(conf)).toMatch(/nodeid: 101\n\s+name: s1\n\s+addr: 192.0.2.101\n.*nodeid: 102/s)
   expect(await inPlace('add --satellite S1=192.0.2.103')).toMatchObject({
@@ -170,7 +174,7 @@ test('satellites are added and removed, and every other line of the file stays',
   await inPlace('remove s2')
   const unversioned = (text: string) => text.replace(/config_version: \d+/, '')
   expect([unversioned(read(conf)), read(cib)]).toEqual([
-    `${unversioned(before)}\nsatellites {\n  highest_nodeid: 102\n}\n`,
+    `${unversioned(before)}\nsatellites {\n  highest_nodeid: 102\n  keyfile: /etc/muster/satellite.key\n}\n`,
     firstCib,
   ])
 })

@@ -44,7 +44,11 @@ scenario "two" on One {
   expect 1.taken == 2
 }
 `
-  expect(await tested(pool)).toEqual({ code: 0, text: expect.stringMatching(/warning/i) })
+  expect(await tested(pool)).toEqual({ code: 1, text: expect.stringContaining('one is violated') })
+  expect(await tested(pool, { 'spec/evidence.json': '{ "scenarioInvariants": "warn" }' })).toEqual({
+    code: 0,
+    text: expect.stringMatching(/warning/i),
+  })
   expect((await tested(pool, { 'spec/evidence.json': '{ "scenarioInvariants": "fail" }' })).code).toBe(1)
   expect(await tested(pool, { 'spec/evidence.json': '{ "scenarioInvariants": "Fail" }' })).toEqual({
     code: 1,

@@ -13,6 +13,8 @@ A lock service, written with Muster. The protocol is `spec/lock.mu`, the applica
 The lock tolerates no faults yet. The model `LockKilled` adds `kills <= 1`, which covers a crash at any point, and
 `npx muster check LockKilled` shows how two clients come to hold the lock.
 
+Nodes on other machines need a copy of the key `.muster/authkey`, which git ignores.
+
 Commit `gen/`, `vendor/` and `package-lock.json` with the rest: CI needs them.
 
 The manual is in the package: [tutorial](node_modules/muster-ha/src/docs/write/tutorial.md),

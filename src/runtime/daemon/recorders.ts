@@ -91,7 +91,7 @@ export function recorders(
     const [, zero = 0] = [1, 2, 3].map(() => Math.round(traceTime() - clock.now())).sort((a, b) => a - b)
     const name = clockName()
     const id = createHash('sha256').update(name).digest('hex').slice(0, 16)
-    return { observes: observationsVersion, ...(name !== '' && { clock: { id, zero } }) }
+    return { observes: observationsVersion, masked: true, ...(name !== '' && { clock: { id, zero } }) }
   }
 
   return {

@@ -3,10 +3,12 @@ import { compactEvent, compactHeader } from '../../trace/compact.ts'
 import type { Configure } from '../../trace/configure.ts'
 import { encodeInput, encodeKept, type OutsideInput } from '../../trace/events.ts'
 import type { Stop, TraceInput } from '../../trace/format.ts'
+import { carriesGroups, StepMask } from '../../trace/masks/steps.ts'
 import type { Observation } from '../../trace/observations.ts'
-import { type RecordOptions, recorder } from '../../trace/record.ts'
+import { type Recorder, type RecordOptions, recorder } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
 import { readingOf } from './readings.ts'
+import type { HeaderPieces } from './trace-store.ts'
 
 /** Writes the events of one host to its trace file and its trace store. Only the file can throw. */
 export interface Recording {
@@ -34,8 +36,9 @@ export function recordingOf(
   given: RecordOptions & { readonly kept?: NodeState },
 ): Recording | undefined {
   if (!record && !store) return undefined
-  const options = { ...given, observed: witness !== undefined }
   const { stack } = host.configured()
+  const mask = given.origin?.masked && carriesGroups(stack.machines) ? new StepMask(stack) : undefined
+  const options = { ...given, observed: witness !== undefined }
   const file = record && recorder(host.configured(), host.state(), options)
   let index = 0
   let time = 0
@@ -56,24 +59,39 @@ export function recordingOf(
     return isSettled?.() === false ? [...seen, { kind: 'unsaved' }] : seen
   }
 
-  function stop(input: Stop): void {
+  /** Writes an event at the present position, now or once it can be masked. */
+  function write(
+    input: () => TraceInput,
+    seen: readonly Observation[],
+    toFile: (into: Recorder, at: number, node: Node) => void,
+    isLast = false,
+  ): void {
+    const [at, position] = [time, { node: host.configured(), index: index++, state: host.state() }]
+    const header: HeaderPieces = more =>
+      compactHeader({ ...position, state: mask?.state(position.state) ?? position.state }, options, more)
+    const both = (): void => {
+      if (store?.admits(at, header)) store.append(compactEvent(position, at, input(), seen))
+      if (file) toFile(file, at, position.node)
+    }
+    if (mask) mask.whenDecided(both, isLast)
+    else both()
+  }
+
+  const masked = (outside: OutsideInput): OutsideInput => mask?.input(outside) ?? outside
+
+  function stop(input: () => Stop): void {
     beginStep()
     time = frozenAt ?? time
     const seen = takeSeen()
-    toStore(() => input, seen)
-    if (file) record?.(file.stop(time, seen, input))
-  }
-
-  function toStore(input: () => TraceInput, seen: readonly Observation[] = []): void {
-    const position = { node: host.configured(), index: index++, state: host.state() }
-    if (store?.admits(time, more => compactHeader(position, options, more)))
-      store.append(compactEvent(position, time, input(), seen))
+    write(input, seen, (into, at) => record?.(into.stop(at, seen, input())), true)
   }
 
   function start(result: NodeStep): void {
     const { kept } = options
-    if (file) for (const line of [file.header(), file.start(time, result, kept)]) record?.(line)
-    toStore(() => ({ kind: 'start', ...(kept && { kept: encodeKept(stack, kept) }) }))
+    const input = (): TraceInput => ({ kind: 'start', ...(kept && { kept: encodeKept(stack, kept) }) })
+    write(input, [], (into, at) => {
+      for (const line of [into.header(), into.start(at, result, kept)]) record?.(line)
+    })
   }
 
   return {
@@ -81,23 +99,27 @@ export function recordingOf(
     step: (outside, result) => {
       const seen = takeSeen(outside.input)
       if (outside.input.kind === 'start') return start(result)
-      if (file) {
-        rotate?.(() => file.resumption(host.configured()))
-        record?.(file.step(time, outside, result, seen))
-      }
-      toStore(() => encodeInput(stack, outside), seen)
+      mask?.observe(outside.input, result)
+      const input = (): TraceInput => encodeInput(stack, masked(outside))
+      write(input, seen, (into, at, node) => {
+        rotate?.(() => into.resumption(node))
+        record?.(into.step(at, masked(outside), mask?.step(result) ?? result, seen))
+      })
     },
     configure: input => {
       // It may come amid the effects of a step, so their observations wait for the next one.
       time = traceTime()
-      if (file) record?.(file.configure(time, input))
-      toStore(() => input)
+      write(
+        () => input,
+        [],
+        (into, at) => record?.(into.configure(at, input)),
+      )
     },
     freeze: () => (frozenAt ??= traceTime()),
-    stop: () => stop({ kind: 'stop' }),
+    stop: () => stop(() => ({ kind: 'stop' })),
     halt: (error, fatal) => {
       try {
-        if (index > 0) stop({ kind: 'stop', error, fatal: encodeInput(stack, fatal) })
+        if (index > 0) stop(() => ({ kind: 'stop', error, fatal: encodeInput(stack, masked(fatal)) }))
       } catch {
         // The error that halts the node is the one to report.
       }

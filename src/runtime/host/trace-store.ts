@@ -4,7 +4,7 @@ import { awaitWithTimeout, type Clock } from './clock.ts'
 import type { Log } from './log.ts'
 import type { SegmentFiles } from './segment-files.ts'
 
-type HeaderPieces = (more: Pick<Header, 'gap' | 'clockStep'>) => Iterable<string>
+export type HeaderPieces = (more: Pick<Header, 'gap' | 'clockStep'>) => Iterable<string>
 
 interface StoreOptions {
   readonly files: SegmentFiles

@@ -25,11 +25,12 @@ import { messageOf, SetupError } from './errors.ts'
 import { Inbox } from './inbox.ts'
 import { activate, type Linked, type Model, nodeOf } from './model.ts'
 import { type AddressOptions, addressText, resolveNodes } from './network/addresses.ts'
+import { type KeyOptions, keysOf } from './network/keys.ts'
 import { type Network, openNetwork } from './network/network.ts'
 import { type Protocol, protocolOf } from './network/transport.ts'
 import { ringCodec, ringNode, signalsFromRing, signalsToRing } from './ring-views.ts'
 
-export interface RunOptions<Of extends Model = Model> extends AddressOptions {
+export interface RunOptions<Of extends Model = Model> extends AddressOptions, KeyOptions {
   /** The id of the model's node to run. */
   readonly node: NodeId
   readonly app?: App<Of> | undefined
@@ -61,6 +62,7 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
   const log = options.log ?? (text => void process.stderr.write(`node ${self}: ${text}\n`))
   const protocol = protocolOf(world, options.transport)
   const resolved = await resolveNodes(idsOf(model), self, options)
+  const keys = keysOf(resolved, options)
   let incarnation: Incarnation
   // Bind the port before touching the state: binding fails if this node is already running.
   const network = await openNetwork({
@@ -68,6 +70,7 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
     self,
     model: name,
     protocol,
+    keys,
     log,
     codec: world.views ? ringCodec : linked.codec,
     deliver: (from, message) => incarnation.deliver(from, message),
@@ -81,7 +84,7 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
     throw new SetupError(messageOf(error) + remedy, { cause: error })
   }
   log(
-    `runs ${node.stack.name} of ${name} on ${protocol} ${addressText(resolved.listen)}, state in ${incarnation.store.file}`,
+    `runs ${node.stack.name} of ${name} on ${protocol} ${addressText(resolved.listen)}${keys ? ', encrypted' : ''}, state in ${incarnation.store.file}`,
   )
   return incarnation.start(options.app as App | undefined) as unknown as RunningNode<Of>
 }

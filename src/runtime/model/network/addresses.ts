@@ -64,7 +64,7 @@ async function resolve(id: NodeId, text: string, defaultPort: number): Promise<A
   }
 }
 
-function isLoopback({ host }: Address): boolean {
+export function isLoopback({ host }: Address): boolean {
   return host === '::1' || host.startsWith('127.')
 }
 

@@ -3,12 +3,13 @@ import { realClock } from '../../host/clock.ts'
 import { PortError } from '../../host/host.ts'
 import { rateLimitedWarn } from '../../host/rate-limit.ts'
 import { witnessSent } from '../../host/witness.ts'
+import { overhead } from '../../ring/envelope-bytes.ts'
 import { messageOf, SetupError } from '../errors.ts'
 import type { CheckedCodec } from '../model.ts'
 import { addressText } from './addresses.ts'
 import { openTcp } from './tcp.ts'
 import { maxMessageBytes, type Protocol, type TransportOptions } from './transport.ts'
-import { openUdp } from './udp.ts'
+import { openSealedUdp, openUdp } from './udp.ts'
 
 /** Carries messages to all nodes, this one included. */
 export interface Network {
@@ -25,6 +26,7 @@ interface NetworkOptions extends Omit<TransportOptions, 'receive' | 'warn'> {
 
 export async function openNetwork(options: NetworkOptions): Promise<Network> {
   const { self, protocol, codec, addresses } = options
+  const most = maxMessageBytes[protocol] - (options.keys && protocol === 'udp' ? overhead : 0)
   const warn = rateLimitedWarn(options.log, realClock)
 
   function deliver(from: NodeId, message: Named): void {
@@ -43,18 +45,18 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
     return true
   }
 
-  const transport = await (protocol === 'udp' ? openUdp : openTcp)({ ...options, receive, warn }).catch(error => {
+  const open = protocol === 'tcp' ? openTcp : options.keys ? openSealedUdp : openUdp
+  const transport = await open({ ...options, receive, warn }).catch(error => {
     const why = error.code === 'EADDRINUSE' ? 'the port is in use; is this node already running?' : messageOf(error)
     throw new SetupError(`node ${self} cannot listen on ${addressText(options.listen)}: ${why}`, { cause: error })
   })
   return {
     close: transport.close,
     send: (to, message) => {
-      if (to === self) {
-        setImmediate(deliver, self, message)
-        witnessSent(self)
-      } else if (addresses.has(to)) transport.send(to, encodeOrHalt(codec, message, maxMessageBytes[protocol]))
-      else warn('nobody', `dropped ${message.kind} to node ${to}, which the model does not have`)
+      if (to === self) setImmediate(deliver, self, message)
+      else if (addresses.has(to)) transport.send(to, encodeOrHalt(codec, message, most))
+      else return warn('nobody', `dropped ${message.kind} to node ${to}, which the model does not have`)
+      witnessSent(to)
     },
   }
 }

@@ -1,15 +1,17 @@
 import type { Socket } from 'node:net'
 import { PassThrough } from 'node:stream'
 import { expect, test, vi } from 'vitest'
+import { plainChannel } from './channel.ts'
 import { Peer } from './tcp-peer.ts'
 
 function afterAnHour(peer: Peer): string {
   peer.send(Buffer.from('old '))
   peer.expire(performance.now() + 3_600_000)
   peer.send(Buffer.from('new'))
-  const socket = new PassThrough()
-  peer.connected(socket as unknown as Socket)
-  return String(socket.read(socket.readableLength))
+  const written: Uint8Array[] = []
+  const write = (bytes: Uint8Array) => void written.push(bytes)
+  peer.connected({ ...plainChannel(new PassThrough() as unknown as Socket), write })
+  return String(Buffer.concat(written))
 }
 
 test('messages wait for the first connection, and expire only after a break', () => {

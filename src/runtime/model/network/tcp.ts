@@ -2,9 +2,10 @@ import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
 import type { NodeId } from '../../../core/machine.ts'
 import { sleep } from '../../host/timer.ts'
-import { witnessSent } from '../../host/witness.ts'
+import { overhead } from '../../ring/envelope-bytes.ts'
 import { frame, frameReader, heartbeat } from '../../ring/frames.ts'
 import type { Address } from './addresses.ts'
+import { type Channel, plainChannel, sealedChannel } from './channel.ts'
 import { Peer } from './tcp-peer.ts'
 import { maxMessageBytes, type Transport, type TransportOptions } from './transport.ts'
 
@@ -28,10 +29,7 @@ export async function openTcp(options: TransportOptions): Promise<Transport> {
   const timers = [setInterval(() => mesh.dial(), redialMs), setInterval(() => mesh.beat(), beat)]
   mesh.dial()
   return {
-    send: (to, bytes) => {
-      mesh.peers.get(to)?.send(frame(bytes))
-      witnessSent(to)
-    },
+    send: (to, bytes) => mesh.peers.get(to)?.send(bytes),
     close: async () => {
       // A node may send and stop before it has connected to a running peer.
       for (let waited = 0; waited < lingerMs && [...mesh.peers.values()].some(peer => peer.awaited); waited += redialMs)
@@ -47,6 +45,8 @@ interface Connection {
   /** The peer that this node dialled, if the connection is outgoing. */
   readonly dialled: Peer | undefined
   /** Set once the peer's greeting has arrived. */
+  channel?: Channel
+  /** Set once the peer has also proved that it has the key, if there is one. */
   peer?: Peer
   silent: number
 }
@@ -98,7 +98,8 @@ class Mesh {
 
   #register(connection: Connection): void {
     const { socket } = connection
-    const read = frameReader(() => (connection.peer ? maxMessageBytes.tcp : maxGreetingBytes))
+    const longest = maxMessageBytes.tcp + (this.#options.keys ? overhead : 0)
+    const read = frameReader(() => (connection.peer ? longest : maxGreetingBytes))
     this.#connections.add(connection)
     socket.setNoDelay()
     socket.on('error', error => this.#drop(connection, error.message))
@@ -110,14 +111,25 @@ class Mesh {
   }
 
   #onFrame(connection: Connection, bytes: Buffer | 'too long'): void {
-    if (!connection.peer) this.#onGreeting(connection, bytes === 'too long' ? Buffer.alloc(0) : bytes)
-    else if (bytes === 'too long') this.#drop(connection, `it sent a message of more than ${maxMessageBytes.tcp} bytes`)
+    if (connection.channel) this.#onMessage(connection, connection.channel, bytes)
+    else this.#onGreeting(connection, bytes === 'too long' ? Buffer.alloc(0) : bytes)
+  }
+
+  #onMessage(connection: Connection, channel: Channel, bytes: Buffer | 'too long'): void {
+    const { peer, socket } = connection
+    const read =
+      bytes === 'too long' ? `it sent a message of more than ${maxMessageBytes.tcp} bytes` : channel.read(bytes)
+    if (typeof read === 'string') {
+      if (!peer) this.#options.warn('key', `refused ${socket.remoteAddress}: ${read}`)
+      this.#drop(connection, read)
+    }
     // Continuing after a skipped message would violate the semantics of a stream.
-    else if (!this.#options.receive(connection.peer.id, bytes)) this.#drop(connection, 'it sent a malformed message')
+    else if (read && peer && !this.#options.receive(peer.id, read))
+      this.#drop(connection, 'it sent a malformed message')
   }
 
   #onGreeting(connection: Connection, bytes: Buffer): void {
-    const { self, model, addresses, warn } = this.#options
+    const { self, model, addresses, warn, keys } = this.#options
     const { socket, dialled } = connection
     const matchesSource = ({ id }: Peer) => id > self && addresses.get(id)?.host === socket.remoteAddress
     const expected = dialled ? [dialled] : [...this.peers.values()].filter(matchesSource)
@@ -131,13 +143,18 @@ class Mesh {
       return
     }
     if (!dialled) socket.write(frame(this.#greeting(self, peer.id)))
-    connection.peer = peer
-    connection.silent = 0
-    peer.connected(socket)
+    const open = (): void => {
+      connection.peer = peer
+      connection.silent = 0
+      peer.connected(channel)
+    }
+    const channel = keys ? sealedChannel(socket, [self, peer.id], keys, open) : plainChannel(socket)
+    connection.channel = channel
+    if (!keys) open()
   }
 
   #greeting(from: NodeId, to: NodeId): Buffer {
-    return Buffer.from(`muster/1 ${this.#options.model} ${from} ${to}`)
+    return Buffer.from(`muster/1 ${this.#options.model} ${from} ${to}${this.#options.keys ? ' encrypted' : ''}`)
   }
 
   #timeOut(connection: Connection): void {

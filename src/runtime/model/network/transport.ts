@@ -1,6 +1,7 @@
 import { largestMessage } from '../../../core/codec.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import { keepsOrder, type TWorld } from '../../../lang/typed.ts'
+import type { Authkey } from '../../ring/authkey.ts'
 import { SetupError } from '../errors.ts'
 import type { NodeAddresses } from './addresses.ts'
 
@@ -17,6 +18,8 @@ export interface Transport {
 export interface TransportOptions extends NodeAddresses {
   readonly self: NodeId
   readonly model: string
+  /** Absent for plaintext. */
+  readonly keys?: readonly Authkey[] | undefined
   /** Returns `false` if the bytes are not a valid message. */
   readonly receive: (from: NodeId, bytes: Uint8Array) => boolean
   /** A connection broke. */
