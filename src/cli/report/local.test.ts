@@ -9,12 +9,12 @@ import { segmentText } from '../../trace/segments.ts'
 import { localMembers } from './local.ts'
 
 /** Collects from a daemon with two recordings, each of which gets an event when the status is asked for. */
-async function collect(clock = realSystem.clock, header = 'header', traceSecrets = false) {
+async function collect(clock = realSystem.clock, header = 'header', event = 'latest', traceSecrets = false) {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-local-'))
   const traces = recorders({ folder, log: () => {}, storeLimit: 2 ** 20 }, { ...realSystem, clock })
   const hosts = ['a', 'b'].map(name => traces.open(name, undefined))
   function status() {
-    for (const { store, traceTime } of hosts) if (store.admits(traceTime(), () => [header])) store.append('latest')
+    for (const { store, traceTime } of hosts) if (store.admits(traceTime(), () => [header])) store.append(event)
   }
   const handlers = { ...traces.requests, status }
   const answer = request => handlers[request.do]?.() ?? { error: 'unknown' }
@@ -44,10 +44,12 @@ test('a trace with the messages of applications in clear is taken only on reques
   const machines = [{ name: 'Cpg', module: 'groups/cpg', hash: '0123456789abcdef' }]
   const old = { muster: 'trace', version: 3, node: 1, incarnation: 0, stack: 'Corosync', machines, config: { Cpg: {} } }
   const { clock } = realSystem
-  expect(await collect(clock, JSON.stringify(old))).toEqual({
+  const sent = '{"input":{"kind":"signal","signal":{"kind":"CpgMcast","body":"secret"}}}'
+  expect((await collect(clock, JSON.stringify(old))).texts).toHaveLength(2)
+  expect(await collect(clock, JSON.stringify(old), sent)).toEqual({
     texts: [],
     problems: [expect.stringContaining('--trace-secrets')],
   })
-  expect((await collect(clock, JSON.stringify(old), true)).texts).toHaveLength(2)
-  expect((await collect(clock, JSON.stringify({ ...old, masked: true }))).texts).toHaveLength(2)
+  expect((await collect(clock, JSON.stringify(old), sent, true)).texts).toHaveLength(2)
+  expect((await collect(clock, JSON.stringify({ ...old, masked: true }), sent)).texts).toHaveLength(2)
 })

@@ -12,9 +12,9 @@ import { ask, controlPath } from '../../runtime/control/control.ts'
 import type { Status } from '../../runtime/control/event-log.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { packageVersion } from '../../spec-loader/project.ts'
-import { carriesGroups } from '../../trace/masks/steps.ts'
+import { showsApplications } from '../../trace/masks/bodies.ts'
 import { recheckFolder, verdictFile } from '../../trace/rechecks.ts'
-import { segmentsIn, segmentsOver, storeFolder } from '../../trace/segments.ts'
+import { segmentsIn, segmentsOver, segmentText, storeFolder } from '../../trace/segments.ts'
 import { foldersIn, stateFolders } from '../shared/stores.ts'
 import { logsOf, syslogLines, tailOf, whyJournalLacks } from './logs.ts'
 import { type Conceal, concealerOf, maskedCib, maskedConfig } from './masking.ts'
@@ -77,11 +77,13 @@ type TakeSegment = (file: string) => Generator<Member>
 
 /** Up to 0.7.0, a segment has the messages of process groups in clear, and below Pacemaker those include its CIB. */
 function segmentTaker(state: string, { traceSecrets }: ReportOptions, problems: string[]): TakeSegment {
-  const problem = `the traces of 0.7.0 and earlier in ${state} are left out, since they have the messages of applications in clear: --trace-secrets takes them`
+  const problem = `some traces of 0.7.0 or earlier in ${state} are left out, since they have the messages of applications in clear: --trace-secrets takes them`
   return function* (file) {
-    const header = traceSecrets ? undefined : firstHeaderOf([file])
-    if (!header || header.masked || !carriesGroups(header.machines)) yield* ifPresent(file, path.relative(state, file))
-    else if (!problems.includes(problem)) problems.push(problem)
+    for (const member of ifPresent(file, path.relative(state, file))) {
+      const isSafe = traceSecrets || firstHeaderOf([file])?.masked
+      if (isSafe || !showsApplications(segmentText(member.content as Buffer).toString('latin1'))) yield member
+      else if (!problems.includes(problem)) problems.push(problem)
+    }
   }
 }
 

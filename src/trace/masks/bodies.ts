@@ -39,6 +39,19 @@ export function clearInBody(group: string, body: string): number | undefined {
   return group.startsWith(groups.views) ? clearInView(body) : 0
 }
 
+/** In JSON: a value with such a message, or the header of a multicast to a group that is not Muster's own. */
+const inClear = new RegExp(
+  [
+    'CpgMcast|ViewSend|GroupMcast|GroupFragment|"withheld":\\[\\{|"pending":\\["',
+    String.raw`a\\u000[36]\\u0000\\u0002\\u0000(?![^]{20,120}?(${groups.controllers}|${groups.parents}))`,
+  ].join('|'),
+)
+
+/** Whether the text of a trace that is not masked may have a message of an application. */
+export function showsApplications(text: string): boolean {
+  return inClear.test(text)
+}
+
 /** Masks all but the first `clear` characters. */
 export function maskedAfter(clear: number | undefined, text: string): string {
   return clear === undefined || clear >= text.length ? text : text.slice(0, clear) + filler(text.slice(clear))

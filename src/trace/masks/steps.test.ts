@@ -11,7 +11,7 @@ import { configureFromConf } from '../../runtime/control/configure.ts'
 import { createHost } from '../../runtime/host/host.ts'
 import { loadSpecs, shippedFolder } from '../../spec-loader/load.ts'
 import { corosyncStack } from '../../spec-loader/stacks.ts'
-import { clearInBody } from './bodies.ts'
+import { clearInBody, showsApplications } from './bodies.ts'
 import { clearIn, prefixAfter } from './packets.ts'
 import { valueMask } from './values.ts'
 
@@ -102,6 +102,10 @@ test.each([
     expect(judged(traces, names => conform(names, release))).toMatchObject({ judgement: 'accepted' })
   const clear = await recorded(seed, netmtu, false)
   expect(count(clear.stores, secret)).toBeGreaterThan(0)
+  const packets = clear.stores[0].filter(line => line.includes('"kind":"Mcast"') && line.includes('"continues":0'))
+  const heads = packets.filter(line => line.includes(secret) || line.includes(own))
+  expect(heads.filter(line => line.includes(secret)).map(showsApplications)).not.toContain(false)
+  expect(packets.map(showsApplications)).toContain(false)
   // A duplicate, or a fragment that is never delivered, may be masked although it is the controller's.
   const shown = (lines: readonly string[][]) =>
     count(
