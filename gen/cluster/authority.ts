@@ -36,7 +36,8 @@ import { type Tally, TallyShape } from '../votequorum/messages.ts'
  *
  * The third condition makes the second decidable where quorums do not intersect. A *witness* is a daemon that has had authority and has
  * stayed up, so any rival would have had to fence it before acknowledging a change. A node's *heirs* are the nodes that may continue from
- * its last authority: the members then, and those that it has met since. No other node can gain authority without one of them.
+ * its last authority: the members then, and those that it has met since. If they could be quorate, no other node can gain authority
+ * without one of them.
  *
  * `cluster/replication/claims` collects the facts on each ring. cluster/models/authority checks that no acknowledged change is missed.
  */
@@ -133,8 +134,8 @@ export const AuthorityShape: EnumShape = {
 }
 
 const RingVerdict$ = maker<RingVerdict>('hasNewest', 'isContested', 'absentHeirs')
-const MayLackChanges$ = maker<Authority>('kind')
 const LacksQuorum$ = maker<Authority>('kind')
+const MayLackChanges$ = maker<Authority>('kind')
 const HasRivals$ = maker<Authority>('kind', 'nodes')
 const MayAct$ = maker<Authority>('kind')
 const Known$ = maker<Rule>('kind', 'holds')
@@ -155,13 +156,25 @@ export function authorityOf(
   verdict: RingVerdict,
   awake: SortedSet<NodeId>,
 ): Authority {
-  return !verdict.hasNewest
-    ? MayLackChanges$({ kind: 'MayLackChanges' })
-    : !quorate && !ignoresQuorum2
-        ? LacksQuorum$({ kind: 'LacksQuorum' })
+  return !quorate && !ignoresQuorum2
+    ? LacksQuorum$({ kind: 'LacksQuorum' })
+    : !verdict.hasNewest
+        ? MayLackChanges$({ kind: 'MayLackChanges' })
         : verdict.isContested && meets(verdict.absentHeirs, awake)
             ? HasRivals$({ kind: 'HasRivals', nodes: intersect(verdict.absentHeirs, awake) })
             : MayAct$({ kind: 'MayAct' })
+}
+
+/**
+ * The rivals that the cluster does not try to fence, as in maintenance mode. Only an operator can end the wait for them, so a request
+ * that is held up by them fails early.
+ */
+export function unattendedRivals(authority: Authority, beingFenced: SortedSet<NodeId>): SortedSet<NodeId> {
+  if (authority.kind === 'HasRivals') {
+    const { nodes } = authority
+    return without(nodes, beingFenced)
+  }
+  return emptySet<NodeId>()
 }
 
 export function ignoresQuorum(cib: Cib): boolean {
@@ -186,7 +199,7 @@ export function heedingQuorum(cib: Cib): Cib {
 }
 
 export function votesIn(tally: Tally, some: SortedSet<NodeId>): number {
-  return sum(keepKeys(tally.votes, some).values, '57:50')
+  return sum(keepKeys(tally.votes, some).values, '63:50')
 }
 
 /**
@@ -200,7 +213,7 @@ export function couldActWithout(
 ): boolean {
   return !subset(nodes, some) &&
     (ignoresQuorum2 ||
-      int(tally.listed - votesIn(tally, some), '64:12') >= tally.fewest ||
+      int(tally.listed - votesIn(tally, some), '70:12') >= tally.fewest ||
       size(nodes) > tally.listed && 2 * size(without(nodes, some)) > size(nodes))
 }
 
@@ -213,8 +226,8 @@ export function areGathered(heirs: SortedSet<NodeId>, claims: SortedMap<NodeId, 
   return size(heirs) !== 0 &&
     heirs.items.every(
       n => has(claims, n) &&
-        size(valueAt(claims, n, '72:54').heirs) !== 0 &&
-        subset(valueAt(claims, n, '72:80').heirs, heirs)
+        size(valueAt(claims, n, '78:54').heirs) !== 0 &&
+        subset(valueAt(claims, n, '78:80').heirs, heirs)
     )
 }
 
@@ -228,7 +241,7 @@ export function prevailing(claims: SortedMap<NodeId, Claim>, madeOn: SortedMap<N
     const seq = claim.overriddenOn
     matched: {
       if (seq !== null) {
-        if (valueAt(madeOn, n, '79:44') > seq && areGathered(claim.heirs, claims)) {
+        if (valueAt(madeOn, n, '85:44') > seq && areGathered(claim.heirs, claims)) {
           found = union(found, claim.heirs)
           break matched
         }
@@ -241,6 +254,18 @@ export function prevailing(claims: SortedMap<NodeId, Claim>, madeOn: SortedMap<N
   return found
 }
 
+/**
+ * Whether `some` members could be quorate by themselves. If not, the other nodes act without regard to their standing.
+ */
+export function couldActAlone(some: SortedSet<NodeId>, p: Partition): boolean {
+  return p.ignoresQuorum || p.claims.values.every(claim => votesIn(claim.tally, some) >= claim.tally.fewest)
+}
+
+/** Whether no other node can have gained authority since this member's heirs had it. */
+export function isInherited(claim: Claim, p: Partition): boolean {
+  return areGathered(claim.heirs, p.claims) && (couldActAlone(claim.heirs, p) || claim.overriddenOn !== null)
+}
+
 export function hasNewest(p: Partition): boolean {
   const holders = without(
     p.members,
@@ -251,17 +276,15 @@ export function hasNewest(p: Partition): boolean {
   }
   const isComplete = subset(p.nodes, p.members) &&
     p.claims.values.every(claim2 => votesIn(claim2.tally, p.members) >= claim2.tally.listed)
-  const couldAct = p.ignoresQuorum ||
-    p.claims.values.every(claim3 => votesIn(claim3.tally, holders) >= claim3.tally.fewest)
   const witnesses = without(
     holders,
-    setOf<NodeId>(pairs(p.claims).filter(([n2, claim4]) => !claim4.isWitness).map(([n2, claim4]) => n2)),
+    setOf<NodeId>(pairs(p.claims).filter(([n2, claim3]) => !claim3.isWitness).map(([n2, claim3]) => n2)),
   )
-  return isComplete || couldAct && size(witnesses) !== 0
+  return isComplete || couldActAlone(holders, p) && size(witnesses) !== 0
 }
 
 export function verdictOn(p: Partition): RingVerdict {
-  if (p.isFounding || p.claims.values.some(claim => areGathered(claim.heirs, p.claims))) {
+  if (p.isFounding || p.claims.values.some(claim => isInherited(claim, p))) {
     return unchallenged
   }
   let heirs: SortedSet<NodeId> = p.nodes

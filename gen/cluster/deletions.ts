@@ -4,7 +4,6 @@ import {
   alter,
   among,
   concat,
-  drop,
   dropKeys,
   emptyMap,
   emptySet,
@@ -323,7 +322,9 @@ export function unfinished(deletions: SortedSet<Deletion>, cib: Cib, unprobed: S
 
 /** The CIB with these records in place of its earlier ones. */
 export function withDeletions(cib: Cib, deletions: SortedSet<Deletion>): Cib {
-  const others = size(deletionsIn(cib)) === 0 ? cib.constraints : drop(cib.constraints, 1)
+  const others = size(deletionsIn(cib)) === 0
+    ? cib.constraints
+    : new List<Constraint>(cib.constraints.items.filter(c => c.kind !== 'Deleted'))
   return alter(cib, {
     constraints: size(deletions) === 0
       ? others

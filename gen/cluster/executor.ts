@@ -193,7 +193,7 @@ export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap
 }
 
 export interface ExecutorConfig {
-  /** Whether the runtime sends `CallDue`, as every daemon does. In most models, an agent begins with `RunAgent`. */
+  /** Whether the runtime sends `CallDue`, as every daemon does. The agents of most models send it at once. */
   readonly callsWait: boolean
 }
 
@@ -553,10 +553,10 @@ function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
 
 const settings: Settings<ExecutorConfig> = {
   fields: [
-    { name: 'callsWait', shape: { kind: 'bool' }, optional: true },
+    { name: 'callsWait', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
-    callsWait: () => false,
+    callsWait: () => true,
   },
   requires: [],
 }

@@ -681,7 +681,7 @@ export interface ReplicatorConfig {
 
 export interface ReplicatorState {
   readonly phase: ReplicatorPhase
-  /** The folder has been empty, and this node has not been in a quorate ring with the newest CIB since. */
+  /** The folder has been empty or damaged, and this node has not been in a quorate ring with the newest CIB since. */
   readonly lacksState: boolean
   /** The current configuration, as a list of one. It is empty only during the first step. */
   readonly loaded: List<Configuration>

@@ -220,7 +220,7 @@ export type Deletion = Rec & {
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
  * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
- * `Deleted` comes first, and only in the controller's replica.
+ * `Deleted` occurs only in the controller's replica, and at most once.
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
@@ -546,10 +546,11 @@ export const CibShape: RecordShape = {
 }
 
 export function deletionsIn(cib: Cib): SortedSet<Deletion> {
-  const it = first(cib.constraints)
-  if (it !== null && it.kind === 'Deleted') {
-    const { _1: deletions } = it
-    return deletions
+  for (const constraint of cib.constraints.items) {
+    if (constraint.kind === 'Deleted') {
+      const { _1: deletions } = constraint
+      return deletions
+    } else {}
   }
   return emptySet<Deletion>()
 }
@@ -559,7 +560,7 @@ export function formerOperations(cib: Cib, name2: string): List<Operation> {
   return first(
     new List<List<Operation>>(
       deletionsIn(cib).items.filter(one => has(one.operations, name2)).map(
-        one => valueAt(one.operations, name2, '179:10')
+        one => valueAt(one.operations, name2, '181:10')
       ),
     ),
   ) ??

@@ -7,7 +7,8 @@
 ///
 /// The third condition makes the second decidable where quorums do not intersect. A *witness* is a daemon that has had authority and has
 /// stayed up, so any rival would have had to fence it before acknowledging a change. A node's *heirs* are the nodes that may continue from
-/// its last authority: the members then, and those that it has met since. No other node can gain authority without one of them.
+/// its last authority: the members then, and those that it has met since. If they could be quorate, no other node can gain authority
+/// without one of them.
 ///
 /// `cluster/replication/claims` collects the facts on each ring. cluster/models/authority checks that no acknowledged change is missed.
 
@@ -40,10 +41,15 @@ type Authority = MayAct | LacksQuorum | MayLackChanges | HasRivals(nodes: set<No
 
 /// `awake` holds the nodes that are not known to be fenced or shut down. With fencing switched off, it has no absent node.
 fn authorityOf(quorate: bool, ignoresQuorum: bool, verdict: RingVerdict, awake: set<Node>): Authority =
-  if not verdict.hasNewest then MayLackChanges
-  else if not quorate and not ignoresQuorum then LacksQuorum
+  if not quorate and not ignoresQuorum then LacksQuorum
+  else if not verdict.hasNewest then MayLackChanges
   else if verdict.isContested and verdict.absentHeirs meets awake then HasRivals(nodes: verdict.absentHeirs & awake)
   else MayAct
+
+/// The rivals that the cluster does not try to fence, as in maintenance mode. Only an operator can end the wait for them, so a request
+/// that is held up by them fails early.
+fn unattendedRivals(authority: Authority, beingFenced: set<Node>): set<Node> =
+  if authority is HasRivals(nodes) then nodes - beingFenced else {}
 
 fn ignoresQuorum(cib: Cib): bool = quorumPolicyOf(cib) == "ignore"
 
@@ -83,22 +89,26 @@ fn prevailing(claims: map<Node, Claim>, madeOn: map<Node, int>): set<Node> {
   return found
 }
 
+/// Whether `some` members could be quorate by themselves. If not, the other nodes act without regard to their standing.
+fn couldActAlone(some: set<Node>, p: Partition): bool =
+  p.ignoresQuorum or forall _, claim in p.claims: votesIn(claim.tally, some) >= claim.tally.fewest
+
+/// Whether no other node can have gained authority since this member's heirs had it.
+fn isInherited(claim: Claim, p: Partition): bool =
+  areGathered(claim.heirs, p.claims) and (couldActAlone(claim.heirs, p) or claim.overriddenOn != None)
+
 fn hasNewest(p: Partition): bool {
   let holders = p.members - { n for n, claim in p.claims where not claim.hasState }
   if not isDispensable(holders, p) { return true }
   // Whatever else was acknowledged is lost with its last copy, so no node is worth waiting for.
   let isComplete =
     p.nodes subset p.members and forall _, claim in p.claims: votesIn(claim.tally, p.members) >= claim.tally.listed
-  // The others fence a witness before they act only if its side could be quorate.
-  let couldAct = p.ignoresQuorum or forall _, claim in p.claims: votesIn(claim.tally, holders) >= claim.tally.fewest
   let witnesses = holders - { n for n, claim in p.claims where not claim.isWitness }
-  return isComplete or couldAct and witnesses != {}
+  return isComplete or couldActAlone(holders, p) and witnesses != {}
 }
 
 fn verdictOn(p: Partition): RingVerdict {
-  if p.isFounding or exists _, claim in p.claims: areGathered(claim.heirs, p.claims) {
-    return unchallenged
-  }
+  if p.isFounding or exists _, claim in p.claims: isInherited(claim, p) { return unchallenged }
   var heirs = p.nodes
   let isContested = isDispensable(p.members, p)
   if isContested and p.members subset keys(p.claims) and forall _, claim in p.claims: claim.heirs != {} {

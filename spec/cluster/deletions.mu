@@ -157,6 +157,7 @@ fn unfinished(deletions: set<Deletion>, cib: Cib, unprobed: set<text>): set<Dele
 
 /// The CIB with these records in place of its earlier ones.
 fn withDeletions(cib: Cib, deletions: set<Deletion>): Cib {
-  let others = if deletionsIn(cib) == {} then cib.constraints else drop(cib.constraints, 1)
+  let others =
+    if deletionsIn(cib) == {} then cib.constraints else [c for c in cib.constraints where not c is Deleted(_)]
   return cib with { constraints: if deletions == {} then others else [Deleted(deletions)] + others }
 }

@@ -39,8 +39,8 @@ fn minus(jobs: Jobs, job: Job): Jobs = withJobs(jobs, job, [j for j in jobsOfIns
 
 machine Executor {
   config {
-    /// Whether the runtime sends `CallDue`, as every daemon does. In most models, an agent begins with `RunAgent`.
-    callsWait: bool = false
+    /// Whether the runtime sends `CallDue`, as every daemon does. The agents of most models send it at once.
+    callsWait: bool deployed true
   }
   state {
     /// The operations that are running.

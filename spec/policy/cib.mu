@@ -142,7 +142,7 @@ type Deletion = {
 }
 /// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
 /// its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
-/// `Deleted` comes first, and only in the controller's replica.
+/// `Deleted` occurs only in the controller's replica, and at most once.
 type Constraint =
   | RscLocation as "Places"(Location)
   | RscColocation as "Together"(ColocationConstraint)
@@ -169,9 +169,11 @@ type Cib = {
   tickets: map<text, bool>
 }
 
-fn deletionsIn(cib: Cib): set<Deletion> = match first(cib.constraints) {
-  Some(Deleted(deletions)) => deletions
-  _ => {}
+fn deletionsIn(cib: Cib): set<Deletion> {
+  for constraint in cib.constraints {
+    if constraint is Deleted(deletions) { return deletions }
+  }
+  return {}
 }
 
 /// The stop and demote operations that a deleted resource had.

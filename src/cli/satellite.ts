@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import path from 'node:path'
 import { loadCorosyncConf } from '../advise/corosync/file.ts'
 import type { NodeId } from '../core/machine.ts'
-import { configureNode, executorConfig } from '../runtime/control/configure.ts'
+import { configureNode } from '../runtime/control/configure.ts'
 import { readListen } from '../runtime/control/metrics-server.ts'
 import { systemFolders } from '../runtime/control/state-folder.ts'
 import { earlierSatelliteFolders } from '../runtime/earlier/folders.ts'
@@ -52,10 +52,7 @@ export async function run(given: Partial<SatelliteOptions>): Promise<number> {
   if ('wrong' in first) return fail(first.wrong.join('\nmuster satellite: '), misuse)
   const id = options.id ?? ownSatellite(first.file)
   if (id === undefined || !first.file.satellites.has(id)) return fail(noSuchSatellite(first.file, options), misuse)
-  const made = configureNode(await (options.resources ? remoteStack : satelliteStack)(), id, {
-    ...satelliteConfig,
-    ...(options.resources && { Executor: executorConfig }),
-  })
+  const made = configureNode(await (options.resources ? remoteStack : satelliteStack)(), id, satelliteConfig)
   if ('refused' in made) return fail(made.refused.join('; '), misuse)
   const log = logger(id, `satellite ${id}`, options.json === true)
   protectFromLoad({}, log)

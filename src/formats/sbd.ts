@@ -23,6 +23,9 @@ export interface SbdHeader {
   readonly msgwait: Given<number>
 }
 
+/** In seconds. A node that has lost its disk feeds its watchdog for up to 4 s longer (see `spec/cluster/models/sbd.mu`). */
+export const shortestMsgwait = (watchdog: number): number => watchdog + 5
+
 /** The number of bytes to inspect. The packaged file has several pages of comments. */
 const inspected = 16_384
 

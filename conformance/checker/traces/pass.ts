@@ -385,6 +385,8 @@ export class Pass {
       return this.#verdicts.undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#verdicts.undetermined([noEvents], [])
+    const primaries = [...this.#extent.warnings.values()].flatMap(one => (one.kind === 'secondPrimary' ? one.text : []))
+    if (primaries.length > 0 && own?.judgement !== 'rejected') return this.#verdicts.undetermined(primaries, [])
     if (own) return own
     const broken = this.#checkers.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#verdicts.coverage() }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { doubt } from '../../../src/simulate/cluster/conditions.ts'
 import { runSchedule } from '../../../src/simulate/cluster/run.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
 import { keptTrial } from '../../../src/simulate/cluster/testing/kept-run.ts'
@@ -112,4 +113,20 @@ test.each([
   const verdicts = await recorded(name, ({ check }) => check(without))
   expect(verdicts.filter(one => one.judgement !== 'accepted')).toEqual([])
   expect(verdicts.filter(one => one.recording.startsWith('ticket')).length).toBeLessThan(2)
+})
+
+test('a second primary that a monitor has found leaves the verdict undetermined', async () => {
+  const promoteByHand = world =>
+    world.clock.at(5000, () => {
+      const standby = world.machines.find(one => one.resources.get('db')?.promoted === false)
+      doubt(world, standby, 'db', 'action')
+      standby.resources.set('db', { ...standby.resources.get('db'), promoted: true })
+    })
+  const trial = {
+    ...keptTrial('deleted-primary', spec),
+    faults: [{ at: 25_000, kind: 'conditional-edit', on: ['a1'], ms: 0 }],
+    observe: promoteByHand,
+  }
+  const verdicts = await withRecordedRun(trial, ({ check }) => check())
+  expect(doubtIn(verdicts)).toContain('a monitor found a second primary of db')
 })

@@ -21,6 +21,8 @@ import { activeRecordAfter, addressesActiveInstance } from '../../cluster/agent-
 import {
   type AgentExited,
   AgentExitedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
@@ -43,6 +45,7 @@ const file = 'spec/cluster/models/agent-calls.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
@@ -54,8 +57,8 @@ export function migratingDevice(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '73:3'), { class: 'stonith' }),
-        '73:3',
+        alter(itemAt(given3.cib.resources, 0, '74:3'), { class: 'stonith' }),
+        '74:3',
       ),
     }),
   })
@@ -127,6 +130,7 @@ function onCompareParameters(x: InstancesWork, { job }: CompareParameters): void
 
 function onRunAgent(x: InstancesWork, { job }: RunAgent): void {
   const { state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   const label: string = addressesActiveInstance(job) ? state.recorded ?? state.planned : state.planned
   if (x.asked(1, job.task === taskStart)) {
     state.active = x.wrote(2, union(state.active, setOf<string>([label])))
@@ -160,14 +164,14 @@ const settings: Settings<InstancesConfig> = {
 
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 29, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 1 */ { kind: 'if', file, line: 35, column: 8, text: 'job.task == taskStart' },
-  /* 2 */ { kind: 'assign', file, line: 35, column: 32, text: 'active := active + { label }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task == taskStop' },
-  /* 4 */ { kind: 'assign', file, line: 36, column: 31, text: 'active := active - { label }', field: 'active' },
-  /* 5 */ { kind: 'if', file, line: 37, column: 8, text: 'job.task != taskMonitor' },
-  /* 6 */ { kind: 'assign', file, line: 37, column: 34, text: 'tasks[label] := (get(tasks, label) ?? {}) + { job.task }', field: 'tasks' },
-  /* 7 */ { kind: 'assign', file, line: 40, column: 19, text: 'recorded := Some(label)', field: 'recorded' },
-  /* 8 */ { kind: 'assign', file, line: 41, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 1 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task == taskStart' },
+  /* 2 */ { kind: 'assign', file, line: 36, column: 32, text: 'active := active + { label }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 37, column: 8, text: 'job.task == taskStop' },
+  /* 4 */ { kind: 'assign', file, line: 37, column: 31, text: 'active := active - { label }', field: 'active' },
+  /* 5 */ { kind: 'if', file, line: 38, column: 8, text: 'job.task != taskMonitor' },
+  /* 6 */ { kind: 'assign', file, line: 38, column: 34, text: 'tasks[label] := (get(tasks, label) ?? {}) + { job.task }', field: 'tasks' },
+  /* 7 */ { kind: 'assign', file, line: 41, column: 19, text: 'recorded := Some(label)', field: 'recorded' },
+  /* 8 */ { kind: 'assign', file, line: 42, column: 17, text: 'recorded := None', field: 'recorded' },
 ]
 
 const rules: Rules<InstancesConfig, InstancesState> = {
@@ -191,7 +195,7 @@ const rules: Rules<InstancesConfig, InstancesState> = {
  */
 export const Instances: Machine<InstancesConfig, InstancesState, {
   hears: Planned | CompareParameters | RunAgent,
-  emits: ParametersCompared | AgentExited,
+  emits: ParametersCompared | CallDue | AgentExited,
   messages: never,
 }> = {
   kind: 'machine',
@@ -205,7 +209,7 @@ export const Instances: Machine<InstancesConfig, InstancesState, {
   receives: [],
   hears: [PlannedShape, CompareParametersShape, RunAgentShape],
   sends: [],
-  emits: [ParametersComparedShape, AgentExitedShape],
+  emits: [ParametersComparedShape, CallDueShape, AgentExitedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -21,6 +21,8 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
   type AgentExited,
   AgentExitedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
@@ -55,6 +57,7 @@ export const RenameShape: RecordShape = { kind: 'record', name: 'Rename', tag: t
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const takes$ = maker<Takes>('kind', 'job')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
@@ -69,16 +72,16 @@ export const stopTimeout: number = 300000
 export function grouped(count: number, names: List<string>): Cluster {
   const cluster = withOption(sized(count), 'stonith-enabled', false)
   const values = mapOf<string, Value>([['timeout', value('', null, stopTimeout)]])
-  const member = alter(itemAt(cluster.cib.resources, 0, '26:16'), {
+  const member = alter(itemAt(cluster.cib.resources, 0, '27:16'), {
     parent: 0,
     operations: List.of<Operation>(
       Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
     ),
   })
-  const group = alter(itemAt(cluster.cib.resources, 0, '30:15'), {
+  const group = alter(itemAt(cluster.cib.resources, 0, '31:15'), {
     name: 'site',
     sort: 'Group',
-    members: range(1, size(names), '30:86'),
+    members: range(1, size(names), '31:86'),
   })
   const resources = size(names) === 0
     ? List.of<ResourceEntry>()
@@ -156,6 +159,7 @@ function onStart(x: ServicesWork): void {
 
 function onRunAgent(x: ServicesWork, { job }: RunAgent): void {
   const { state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   state.wasHurried = x.wrote(1, state.wasHurried || job.task === taskStop && job.timeout !== stopTimeout)
   x.arm(takes(job), 1000)
 }
@@ -206,17 +210,17 @@ const settingsOfServices: Settings<ServicesConfig> = {
 }
 
 const sitesOfServices: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 56, column: 8, text: 'started != {}' },
-  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
-  /* 2 */ { kind: 'if', file, line: 65, column: 8, text: 'job.task == taskMonitor' },
-  /* 3 */ { kind: 'if', file, line: 70, column: 8, text: 'job.task == taskStart' },
-  /* 4 */ { kind: 'assign', file, line: 71, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 72, column: 7, text: 'started := started + { job.name }', field: 'started' },
-  /* 6 */ { kind: 'if', file, line: 73, column: 15, text: 'not fails' },
-  /* 7 */ { kind: 'assign', file, line: 74, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 75, column: 7, text: 'started := started - { job.name }', field: 'started' },
-  /* 9 */ { kind: 'assign', file, line: 76, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
-  /* 10 */ { kind: 'assign', file, line: 81, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
+  /* 0 */ { kind: 'if', file, line: 57, column: 8, text: 'started != {}' },
+  /* 1 */ { kind: 'assign', file, line: 63, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
+  /* 2 */ { kind: 'if', file, line: 67, column: 8, text: 'job.task == taskMonitor' },
+  /* 3 */ { kind: 'if', file, line: 72, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 73, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 74, column: 7, text: 'started := started + { job.name }', field: 'started' },
+  /* 6 */ { kind: 'if', file, line: 75, column: 15, text: 'not fails' },
+  /* 7 */ { kind: 'assign', file, line: 76, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 77, column: 7, text: 'started := started - { job.name }', field: 'started' },
+  /* 9 */ { kind: 'assign', file, line: 78, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
+  /* 10 */ { kind: 'assign', file, line: 83, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
 ]
 
 const rulesOfServices: Rules<ServicesConfig, ServicesState> = {
@@ -237,7 +241,7 @@ const rulesOfServices: Rules<ServicesConfig, ServicesState> = {
  */
 export const Services: Machine<ServicesConfig, ServicesState, {
   hears: RunAgent | CompareParameters | TicketStopped,
-  emits: AgentExited | Inherited | ParametersCompared,
+  emits: AgentExited | Inherited | CallDue | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
@@ -251,7 +255,7 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   receives: [],
   hears: [RunAgentShape, CompareParametersShape, TicketStoppedShape],
   sends: [],
-  emits: [AgentExitedShape, InheritedShape, ParametersComparedShape],
+  emits: [AgentExitedShape, InheritedShape, CallDueShape, ParametersComparedShape],
   sites: sitesOfServices,
   rules: rulesOfServices,
   configure: (self, given) => configure(settingsOfServices, self, given),
@@ -302,7 +306,7 @@ function onRename(x: RenamerWork): void {
     id: -10,
     change: Whole$({
       kind: 'Whole',
-      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '165:55'), 'web')),
+      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '167:55'), 'web')),
       changed: emptySet<string>(),
     }),
   }))
@@ -316,7 +320,7 @@ const settingsOfRenamer: Settings<RenamerConfig> = {
 }
 
 const sitesOfRenamer: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 166, column: 5, text: 'names := drop(names, 1)', field: 'names' },
+  /* 0 */ { kind: 'assign', file, line: 168, column: 5, text: 'names := drop(names, 1)', field: 'names' },
 ]
 
 const rulesOfRenamer: Rules<RenamerConfig, RenamerState> = {

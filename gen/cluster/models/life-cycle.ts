@@ -46,6 +46,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type ClusterRequest,
   type Configuration,
@@ -265,6 +267,7 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const MachineRuns$ = maker<MachineRuns>('kind', 'name', 'active')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
@@ -599,6 +602,7 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
 
 function onRunAgent(x: InstallationWork, { job }: RunAgent): void {
   const { state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   if (x.asked(38, job.task !== taskMonitor)) {
     state.active = x.wrote(39, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
@@ -750,10 +754,10 @@ const sitesOfInstallation: readonly Site[] = [
   /* 35 */ { kind: 'assign', file, line: 234, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
   /* 36 */ { kind: 'assign', file, line: 235, column: 9, text: 'silent := silent - { from }', field: 'silent' },
   /* 37 */ { kind: 'when', file, line: 236, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 38 */ { kind: 'if', file, line: 245, column: 8, text: 'job.task != taskMonitor' },
-  /* 39 */ { kind: 'assign', file, line: 246, column: 7, text: 'active := job.task == taskStart', field: 'active' },
-  /* 40 */ { kind: 'assign', file, line: 259, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 41 */ { kind: 'assign', file, line: 267, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 38 */ { kind: 'if', file, line: 246, column: 8, text: 'job.task != taskMonitor' },
+  /* 39 */ { kind: 'assign', file, line: 247, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 40 */ { kind: 'assign', file, line: 260, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 41 */ { kind: 'assign', file, line: 268, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -811,6 +815,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | Regular
     | QuorumChanged
     | SyncDone
+    | CallDue
     | MachineRuns
     | AgentExited
     | MachineFenced
@@ -859,6 +864,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     RegularShape,
     QuorumChangedShape,
     SyncDoneShape,
+    CallDueShape,
     MachineRunsShape,
     AgentExitedShape,
     MachineFencedShape,
@@ -944,8 +950,8 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '290:65')
-      : among<string>(name2, valueAt(machines, target, '290:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '291:65')
+      : among<string>(name2, valueAt(machines, target, '291:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
@@ -953,11 +959,11 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '295:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '296:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '296:25').name === valueAt(state.booted, node, '296:57') &&
+    itemAt(cluster.cib.nodes, host, '297:25').name === valueAt(state.booted, node, '297:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
@@ -974,16 +980,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 282, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 283, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 287, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 290, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 291, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 294, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 295, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 296, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 298, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 283, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 284, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 287, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 288, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 291, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 292, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 295, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 296, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 297, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 299, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -1064,9 +1070,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 303, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 304, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 305, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 304, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 305, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 306, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1133,7 +1139,7 @@ function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId)
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '450:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '451:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1144,7 +1150,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 450, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 451, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {

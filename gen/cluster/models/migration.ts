@@ -22,6 +22,8 @@ import { activeRecordAfter, addressesActiveInstance } from '../../cluster/agent-
 import {
   type AgentExited,
   AgentExitedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
@@ -119,6 +121,7 @@ const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
 const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 const Command$ = maker<Command>('kind', 'wish')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const GuestCall$ = maker<GuestCall>('kind', 'job', 'target', 'definition')
@@ -144,8 +147,8 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '289:3'), { type: 'Other' }),
-        '289:3',
+        alter(itemAt(cluster.cib.resources, 0, '290:3'), { type: 'Other' }),
+        '290:3',
       ),
     }),
   })
@@ -159,13 +162,13 @@ export function onStandby(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '294:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '295:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '294:91').permanent,
+            itemAt(given2.cib.nodes, 0, '295:91').permanent,
           ),
         }),
-        '294:3',
+        '295:3',
       ),
     }),
   })
@@ -178,7 +181,7 @@ export function onStandby(given2: Cluster): Cluster {
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '313:15')
+  const guest = itemAt(cib.resources, 0, '314:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -513,6 +516,7 @@ function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): voi
 
 function onRunAgent(x: GuestAgentWork, { job }: RunAgent): void {
   const { config, self, state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   if (x.asked(8, job.name === 'address')) {
     state.startedAddress = x.wrote(9, state.startedAddress || job.task === taskStart)
     x.emit(AgentExited$({
@@ -583,18 +587,18 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 136, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
-  /* 1 */ { kind: 'assign', file, line: 137, column: 17, text: 'recorded := None', field: 'recorded' },
-  /* 2 */ { kind: 'assign', file, line: 140, column: 5, text: 'reprobing := false', field: 'reprobing' },
+  /* 0 */ { kind: 'assign', file, line: 137, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
+  /* 1 */ { kind: 'assign', file, line: 138, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'reprobing := false', field: 'reprobing' },
   /* 3 */ { kind: 'assign', file, line: 98, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
   /* 4 */ { kind: 'assign', file, line: 99, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
   /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
   /* 6 */ { kind: 'assign', file, line: 103, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
   /* 7 */ { kind: 'assign', file, line: 111, column: 29, text: 'reprobing := job.task == taskMonitor and action < 0', field: 'reprobing' },
-  /* 8 */ { kind: 'if', file, line: 119, column: 8, text: 'job.name == "address"' },
-  /* 9 */ { kind: 'assign', file, line: 120, column: 7, text: 'startedAddress := startedAddress or job.task == taskStart', field: 'startedAddress' },
-  /* 10 */ { kind: 'where', file, line: 127, column: 15, text: 't == taskExpect' },
-  /* 11 */ { kind: 'where', file, line: 128, column: 15, text: 't == taskMigrateTo' },
+  /* 8 */ { kind: 'if', file, line: 120, column: 8, text: 'job.name == "address"' },
+  /* 9 */ { kind: 'assign', file, line: 121, column: 7, text: 'startedAddress := startedAddress or job.task == taskStart', field: 'startedAddress' },
+  /* 10 */ { kind: 'where', file, line: 128, column: 15, text: 't == taskExpect' },
+  /* 11 */ { kind: 'where', file, line: 129, column: 15, text: 't == taskMigrateTo' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -614,7 +618,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
 /** Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does. */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | RunAgent,
-  emits: AgentExited | ChangeCib | Command | ParametersCompared,
+  emits: AgentExited | ChangeCib | Command | ParametersCompared | CallDue,
   messages: GuestResult | GuestCall,
 }> = {
   kind: 'machine',
@@ -637,7 +641,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
     RunAgentShape,
   ],
   sends: [GuestCallShape],
-  emits: [AgentExitedShape, ChangeCibShape, CommandShape, ParametersComparedShape],
+  emits: [AgentExitedShape, ChangeCibShape, CommandShape, ParametersComparedShape, CallDueShape],
   sites: sitesOfGuestAgent,
   rules: rulesOfGuestAgent,
   configure: (self, given) => configure(settingsOfGuestAgent, self, given),

@@ -40,6 +40,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type ControllerMessage,
   ControllerMessageShape,
@@ -156,6 +158,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
@@ -267,6 +270,7 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
 }
 
 function onRunAgent(x: SurroundingsWork, { job }: RunAgent): void {
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   x.emit(AgentExited$({
     kind: 'Ended',
     job,
@@ -317,8 +321,8 @@ const sitesOfSurroundings: readonly Site[] = [
   /* 3 */ { kind: 'assign', file, line: 61, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
   /* 4 */ { kind: 'assign', file, line: 62, column: 9, text: 'silent := silent - { from }', field: 'silent' },
   /* 5 */ { kind: 'when', file, line: 63, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 6 */ { kind: 'assign', file, line: 75, column: 5, text: 'lost := lost + { node }', field: 'lost' },
-  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'lost := lost + { node }', field: 'lost' },
+  /* 7 */ { kind: 'assign', file, line: 81, column: 5, text: 'lost := {}', field: 'lost' },
 ]
 
 const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
@@ -336,7 +340,7 @@ const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
 /** Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time. */
 export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   hears: View | Announce | Deliver | RunAgent | FencingWanted | Edited,
-  emits: Multicast | Announced | Regular | QuorumChanged | SyncDone | AgentExited | FencingOver | Relisted,
+  emits: Multicast | Announced | Regular | QuorumChanged | SyncDone | CallDue | AgentExited | FencingOver | Relisted,
   messages: never,
 }> = {
   kind: 'machine',
@@ -356,6 +360,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
     RegularShape,
     QuorumChangedShape,
     SyncDoneShape,
+    CallDueShape,
     AgentExitedShape,
     FencingOverShape,
     RelistedShape,
@@ -471,7 +476,7 @@ function onAmendNodes(x: NodelistLawsWork, { added, removed }: AmendNodes, node:
     14,
     'listedAndSeen',
     keysOf(added).items.every(
-      n => has(valueAt(state.rings, node, '133:37'), n) &&
+      n => has(valueAt(state.rings, node, '134:37'), n) &&
         deciding(x, node).items.every(ids => size(ids) === 0 || has(ids, n))
     ),
   )
@@ -480,11 +485,11 @@ function onAmendNodes(x: NodelistLawsWork, { added, removed }: AmendNodes, node:
     'onlyByDelisting',
     size(removed) === 0 ||
       same(removed, setOf<NodeId>([3])) &&
-        meets(state.edges, valueAt(state.rings, node, '136:57')) &&
+        meets(state.edges, valueAt(state.rings, node, '137:57')) &&
         same(deciding(x, node), setOf<SortedSet<NodeId>>([without(everybody, setOf<NodeId>([3]))])),
   )
-  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '138:47'), state.unfenced)))
-  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '140:30')) >= 2)
+  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '139:47'), state.unfenced)))
+  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '141:30')) >= 2)
   state.removals = x.wrote(18, state.removals || size(removed) !== 0)
 }
 
@@ -495,8 +500,8 @@ function fileOfNodelistLaws({ state }: NodelistLawsReading, node: NodeId): Listi
 function deciding(x: NodelistLawsReading, node: NodeId): SortedSet<SortedSet<NodeId>> {
   const { state } = x
   return setOf<SortedSet<NodeId>>(
-    valueAt(state.rings, node, '107:28').items.filter(
-      n => !valueAt(state.rings, node, '107:54').items.some(
+    valueAt(state.rings, node, '108:28').items.filter(
+      n => !valueAt(state.rings, node, '108:54').items.some(
         m => fileOfNodelistLaws(x, m).version > fileOfNodelistLaws(x, n).version
       )
     ).map(n => fileOfNodelistLaws(x, n).ids),
@@ -510,25 +515,25 @@ const settingsOfNodelistLaws: Settings<NodelistLawsConfig> = {
 }
 
 const sitesOfNodelistLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 110, column: 5, text: 'rings[node] := members', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 111, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 2 */ { kind: 'if', file, line: 112, column: 8, text: 'size(members) >= 2' },
-  /* 3 */ { kind: 'assign', file, line: 112, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
-  /* 4 */ { kind: 'assign', file, line: 114, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
-  /* 5 */ { kind: 'when', file, line: 116, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'if', file, line: 117, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
-  /* 7 */ { kind: 'assign', file, line: 117, column: 67, text: 'edges := edges + { node }', field: 'edges' },
-  /* 8 */ { kind: 'assign', file, line: 118, column: 5, text: 'files[node] := listing', field: 'files' },
-  /* 9 */ { kind: 'assign', file, line: 119, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 10 */ { kind: 'assign', file, line: 122, column: 5, text: 'files := files - { node }', field: 'files' },
-  /* 11 */ { kind: 'assign', file, line: 123, column: 5, text: 'edges := edges - { node }', field: 'edges' },
-  /* 12 */ { kind: 'assert', file, line: 127, column: 26, text: 'node in prompted' },
-  /* 13 */ { kind: 'assign', file, line: 128, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
-  /* 14 */ { kind: 'assert', file, line: 133, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
-  /* 15 */ { kind: 'assert', file, line: 136, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
-  /* 16 */ { kind: 'assert', file, line: 138, column: 29, text: 'not removed meets rings[node] + unfenced' },
-  /* 17 */ { kind: 'assert', file, line: 140, column: 25, text: 'size(rings[node]) >= 2' },
-  /* 18 */ { kind: 'assign', file, line: 141, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
+  /* 0 */ { kind: 'assign', file, line: 111, column: 5, text: 'rings[node] := members', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 112, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 2 */ { kind: 'if', file, line: 113, column: 8, text: 'size(members) >= 2' },
+  /* 3 */ { kind: 'assign', file, line: 113, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
+  /* 4 */ { kind: 'assign', file, line: 115, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
+  /* 5 */ { kind: 'when', file, line: 117, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'if', file, line: 118, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
+  /* 7 */ { kind: 'assign', file, line: 118, column: 67, text: 'edges := edges + { node }', field: 'edges' },
+  /* 8 */ { kind: 'assign', file, line: 119, column: 5, text: 'files[node] := listing', field: 'files' },
+  /* 9 */ { kind: 'assign', file, line: 120, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 10 */ { kind: 'assign', file, line: 123, column: 5, text: 'files := files - { node }', field: 'files' },
+  /* 11 */ { kind: 'assign', file, line: 124, column: 5, text: 'edges := edges - { node }', field: 'edges' },
+  /* 12 */ { kind: 'assert', file, line: 128, column: 26, text: 'node in prompted' },
+  /* 13 */ { kind: 'assign', file, line: 129, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
+  /* 14 */ { kind: 'assert', file, line: 134, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
+  /* 15 */ { kind: 'assert', file, line: 137, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
+  /* 16 */ { kind: 'assert', file, line: 139, column: 29, text: 'not removed meets rings[node] + unfenced' },
+  /* 17 */ { kind: 'assert', file, line: 141, column: 25, text: 'size(rings[node]) >= 2' },
+  /* 18 */ { kind: 'assign', file, line: 142, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
 ]
 
 const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
@@ -636,10 +641,10 @@ const settingsOfSilence: Settings<SilenceConfig> = {
 }
 
 const sitesOfSilence: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 147, column: 52, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 148, column: 49, text: 'false' },
-  /* 2 */ { kind: 'assert', file, line: 149, column: 48, text: 'false' },
-  /* 3 */ { kind: 'assert', file, line: 150, column: 48, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 148, column: 52, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 149, column: 49, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 150, column: 48, text: 'false' },
+  /* 3 */ { kind: 'assert', file, line: 151, column: 48, text: 'false' },
 ]
 
 const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {

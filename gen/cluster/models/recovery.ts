@@ -24,6 +24,8 @@ import {
   AgentExitedShape,
   type Announce,
   AnnounceShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type ClusterRequest,
   type RunAgent,
@@ -80,6 +82,7 @@ export const StepBackShape: RecordShape = { kind: 'record', name: 'StepBack', ta
 
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const works$ = maker<Works>('kind', 'job')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const SettlingRequested$ = maker<SettlingRequested>('kind', 'job')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
@@ -93,7 +96,7 @@ export const threshold: number = 3
 
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
-  const member = alter(itemAt(cib.resources, 0, '114:31'), { parent: 0 })
+  const member = alter(itemAt(cib.resources, 0, '115:31'), { parent: 0 })
   const tries = alter(value('3', null, null), { score: threshold, number: threshold })
   const resources = List.of<ResourceEntry>(
     alter(member, {
@@ -169,6 +172,7 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
 
 function onRunAgent(x: GroupAgentsWork, { job, notice }: RunAgent): void {
   const { state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   if (x.asked(0, job.task === taskStart)) {
     state.expecting = x.wrote(1, without(state.expecting, setOf<string>([job.name])))
   }
@@ -212,7 +216,7 @@ function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
   state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
-  state.deaths = x.wrote(10, int(state.deaths + 1, '74:15'))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '75:15'))
 }
 
 function onBaseBreaks(x: GroupAgentsWork): void {
@@ -258,18 +262,18 @@ const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
 }
 
 const sitesOfGroupAgents: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 44, column: 8, text: 'job.task == taskStart' },
-  /* 1 */ { kind: 'assign', file, line: 44, column: 32, text: 'expecting := expecting - { job.name }', field: 'expecting' },
-  /* 2 */ { kind: 'assign', file, line: 48, column: 9, text: 'told[job.name] := n', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 49, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
-  /* 4 */ { kind: 'if', file, line: 52, column: 8, text: 'job.task == taskMonitor' },
-  /* 5 */ { kind: 'if', file, line: 61, column: 8, text: 'not fails' },
-  /* 6 */ { kind: 'assign', file, line: 62, column: 7, text: 'active := if job.task == taskStart then active + { job.name } else active - { job.name }', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 64, column: 8, text: 'job.task == taskStop and job.name in config.settling' },
-  /* 8 */ { kind: 'when', file, line: 72, column: 10, text: '"base" in active', reason: 'it does not run' },
-  /* 9 */ { kind: 'assign', file, line: 73, column: 5, text: 'active := active - { "base" }', field: 'active' },
-  /* 10 */ { kind: 'assign', file, line: 74, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
-  /* 11 */ { kind: 'assign', file, line: 76, column: 19, text: 'broken := true', field: 'broken' },
+  /* 0 */ { kind: 'if', file, line: 45, column: 8, text: 'job.task == taskStart' },
+  /* 1 */ { kind: 'assign', file, line: 45, column: 32, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 49, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 53, column: 8, text: 'job.task == taskMonitor' },
+  /* 5 */ { kind: 'if', file, line: 62, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 63, column: 7, text: 'active := if job.task == taskStart then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 65, column: 8, text: 'job.task == taskStop and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 73, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 74, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 75, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 77, column: 19, text: 'broken := true', field: 'broken' },
 ]
 
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
@@ -288,7 +292,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
 /** Agents that remember the hint of their last stop. */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: RunAgent | BaseDies | BaseBreaks | Forgive | StepBack,
-  emits: AgentExited | SettlingRequested | SubmitRequest | ChangeCib,
+  emits: AgentExited | CallDue | SettlingRequested | SubmitRequest | ChangeCib,
   messages: never,
 }> = {
   kind: 'machine',
@@ -302,7 +306,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   receives: [],
   hears: [RunAgentShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
   sends: [],
-  emits: [AgentExitedShape, SettlingRequestedShape, SubmitRequestShape, ChangeCibShape],
+  emits: [AgentExitedShape, CallDueShape, SettlingRequestedShape, SubmitRequestShape, ChangeCibShape],
   sites: sitesOfGroupAgents,
   rules: rulesOfGroupAgents,
   configure: (self, given) => configure(settingsOfGroupAgents, self, given),
@@ -375,13 +379,13 @@ const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
 }
 
 const sitesOfAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 90, column: 34, text: 'owed := owed + { node }', field: 'owed' },
-  /* 1 */ { kind: 'assert', file, line: 93, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
-  /* 2 */ { kind: 'assert', file, line: 98, column: 25, text: '(notice != None) == (job.task in { taskStop, taskSettle })' },
-  /* 3 */ { kind: 'assert', file, line: 100, column: 25, text: 'job.task != taskSettle or job.name == "service" and node in owed' },
-  /* 4 */ { kind: 'if', file, line: 101, column: 8, text: 'job.name == "service" and job.task in { taskSettle, taskStart }' },
-  /* 5 */ { kind: 'assign', file, line: 101, column: 74, text: 'owed := owed - { node }', field: 'owed' },
-  /* 6 */ { kind: 'assert', file, line: 105, column: 28, text: 'match msg { OperationResult(job, _) => job.task != taskSettle _ => true }' },
+  /* 0 */ { kind: 'assign', file, line: 91, column: 34, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 94, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 99, column: 25, text: '(notice != None) == (job.task in { taskStop, taskSettle })' },
+  /* 3 */ { kind: 'assert', file, line: 101, column: 25, text: 'job.task != taskSettle or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 102, column: 8, text: 'job.name == "service" and job.task in { taskSettle, taskStart }' },
+  /* 5 */ { kind: 'assign', file, line: 102, column: 74, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 106, column: 28, text: 'match msg { OperationResult(job, _) => job.task != taskSettle _ => true }' },
 ]
 
 const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {

@@ -27,6 +27,8 @@ import {
 import {
   type AgentExited,
   AgentExitedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
@@ -71,6 +73,7 @@ const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
 const RscLocation$ = maker<Constraint>('kind', '_1')
 const exits$ = maker<Named>('kind')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const AttributeValue$ = maker<AttributeValue>('exact', 'parsed', 'promotion', 'health')
 const Assign$ = maker<Assignment>('kind', 'value')
 const Unset$ = maker<Assignment>('kind')
@@ -99,7 +102,7 @@ export function startOrder(first2: number, next: number): Order {
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
-  const web = itemAt(given2.cib.resources, 0, '102:13')
+  const web = itemAt(given2.cib.resources, 0, '103:13')
   const single = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]]))
   const interleaved = set(mapOf<string, Value>([['interleave', value('true', true, null)]]))
   return alter(given2, {
@@ -128,8 +131,8 @@ export function withOtherAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '144:43'), { type: 'Other' }),
-        '144:43',
+        alter(itemAt(given3.cib.resources, 0, '145:43'), { type: 'Other' }),
+        '145:43',
       ),
     }),
   })
@@ -141,7 +144,7 @@ export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
-      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '173:54'), { name: 'address' })),
+      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '174:54'), { name: 'address' })),
     }),
   })
   const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
@@ -168,8 +171,8 @@ export function favouringFirst(count: number): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         1,
-        alter(itemAt(cluster.cib.resources, 1, '236:3'), { operations: List.of<Operation>() }),
-        '236:3',
+        alter(itemAt(cluster.cib.resources, 1, '237:3'), { operations: List.of<Operation>() }),
+        '237:3',
       ),
     }),
   })
@@ -178,15 +181,15 @@ export function favouringFirst(count: number): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '237:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '238:3'), {
           promotions: replaceAt(
-            itemAt(cluster.cib.nodes, 0, '237:3').promotions,
+            itemAt(cluster.cib.nodes, 0, '238:3').promotions,
             0,
-            alter(itemAt(itemAt(cluster.cib.nodes, 0, '237:3').promotions, 0, '237:3'), { score: 1000 }),
-            '237:3',
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '238:3').promotions, 0, '238:3'), { score: 1000 }),
+            '238:3',
           ),
         }),
-        '237:3',
+        '238:3',
       ),
     }),
   })
@@ -266,6 +269,7 @@ function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
 
 function onRunAgent(x: PromptAgentsWork, { job }: RunAgent): void {
   const { config, self, state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   if (x.asked(1, job.task === taskStart)) {
     state.active = x.wrote(2, union(state.active, setOf<string>([job.name])))
   }
@@ -274,7 +278,7 @@ function onRunAgent(x: PromptAgentsWork, { job }: RunAgent): void {
     state.stops = x.wrote(5, append(state.stops, job.name))
   }
   if (x.asked(6, job.task === taskPromote)) {
-    state.promotions = x.wrote(7, int(state.promotions + 1, '53:48'))
+    state.promotions = x.wrote(7, int(state.promotions + 1, '54:48'))
   }
   if (x.asked(8, isProbe(job))) {
     state.probedBy = x.wrote(9, union(state.probedBy, setOf<string>([job.type])))
@@ -348,21 +352,21 @@ const settings: Settings<PromptAgentsConfig> = {
 
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 46, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 1 */ { kind: 'if', file, line: 48, column: 8, text: 'job.task == taskStart' },
-  /* 2 */ { kind: 'assign', file, line: 48, column: 32, text: 'active := active + { job.name }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 49, column: 8, text: 'job.task == taskStop' },
-  /* 4 */ { kind: 'assign', file, line: 50, column: 7, text: 'active := active - { job.name }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 51, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
-  /* 6 */ { kind: 'if', file, line: 53, column: 8, text: 'job.task == taskPromote' },
-  /* 7 */ { kind: 'assign', file, line: 53, column: 34, text: 'promotions := promotions + 1', field: 'promotions' },
-  /* 8 */ { kind: 'if', file, line: 54, column: 8, text: 'isProbe(job)' },
-  /* 9 */ { kind: 'assign', file, line: 54, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
-  /* 10 */ { kind: 'if', file, line: 55, column: 8, text: 'job.name == "web" and (job.task == taskStart or isAdoptingProbe(job))' },
-  /* 11 */ { kind: 'assign', file, line: 56, column: 7, text: 'recorded := configured', field: 'recorded' },
-  /* 12 */ { kind: 'if', file, line: 58, column: 8, text: 'config.publishes and job.name == "web" and job.task in { taskStart, taskStop }' },
-  /* 13 */ { kind: 'assign', file, line: 59, column: 7, text: 'writing := Some(job)', field: 'writing' },
-  /* 14 */ { kind: 'when', file, line: 68, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
-  /* 15 */ { kind: 'assign', file, line: 69, column: 5, text: 'writing := None', field: 'writing' },
+  /* 1 */ { kind: 'if', file, line: 49, column: 8, text: 'job.task == taskStart' },
+  /* 2 */ { kind: 'assign', file, line: 49, column: 32, text: 'active := active + { job.name }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == taskStop' },
+  /* 4 */ { kind: 'assign', file, line: 51, column: 7, text: 'active := active - { job.name }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 52, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
+  /* 6 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task == taskPromote' },
+  /* 7 */ { kind: 'assign', file, line: 54, column: 34, text: 'promotions := promotions + 1', field: 'promotions' },
+  /* 8 */ { kind: 'if', file, line: 55, column: 8, text: 'isProbe(job)' },
+  /* 9 */ { kind: 'assign', file, line: 55, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 10 */ { kind: 'if', file, line: 56, column: 8, text: 'job.name == "web" and (job.task == taskStart or isAdoptingProbe(job))' },
+  /* 11 */ { kind: 'assign', file, line: 57, column: 7, text: 'recorded := configured', field: 'recorded' },
+  /* 12 */ { kind: 'if', file, line: 59, column: 8, text: 'config.publishes and job.name == "web" and job.task in { taskStart, taskStop }' },
+  /* 13 */ { kind: 'assign', file, line: 60, column: 7, text: 'writing := Some(job)', field: 'writing' },
+  /* 14 */ { kind: 'when', file, line: 69, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
+  /* 15 */ { kind: 'assign', file, line: 70, column: 5, text: 'writing := None', field: 'writing' },
 ]
 
 const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
@@ -386,7 +390,7 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   hears: Reconfigured | RunAgent | AttributeUpdated | CompareParameters,
-  emits: AgentExited | UpdateAttribute | ParametersCompared,
+  emits: AgentExited | CallDue | UpdateAttribute | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
@@ -400,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   receives: [],
   hears: [ReconfiguredShape, RunAgentShape, AttributeUpdatedShape, CompareParametersShape],
   sends: [],
-  emits: [AgentExitedShape, UpdateAttributeShape, ParametersComparedShape],
+  emits: [AgentExitedShape, CallDueShape, UpdateAttributeShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

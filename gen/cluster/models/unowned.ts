@@ -20,6 +20,8 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
   type AgentExited,
   AgentExitedShape,
+  type CallDue,
+  CallDueShape,
   type Cluster,
   type RunAgent,
   RunAgentShape,
@@ -39,6 +41,7 @@ const { itemAt } = partialOps(file)
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Unowned$ = maker<Constraint>('kind', '_1')
 const takes$ = maker<Takes>('kind', 'job')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
@@ -98,6 +101,7 @@ function react(name: string): Reaction<TwoAgentsWork> {
 
 function onRunAgent(x: TwoAgentsWork, { job }: RunAgent): void {
   const { state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   if (x.asked(2, job.task === taskStart)) {
     state.services = x.wrote(3, union(state.services, setOf<string>([job.name])))
   }
@@ -135,11 +139,11 @@ const settings: Settings<TwoAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == taskStop' },
-  /* 1 */ { kind: 'assign', file, line: 46, column: 31, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == taskStart' },
-  /* 3 */ { kind: 'assign', file, line: 41, column: 32, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 42, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'job.task == taskStop' },
+  /* 1 */ { kind: 'assign', file, line: 47, column: 31, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 42, column: 8, text: 'job.task == taskStart' },
+  /* 3 */ { kind: 'assign', file, line: 42, column: 32, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 43, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
@@ -154,7 +158,7 @@ const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
 /** A resource counts as running from the call of its start to the end of its stop, and outlives the daemon. */
 export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, {
   hears: RunAgent,
-  emits: AgentExited,
+  emits: AgentExited | CallDue,
   messages: never,
 }> = {
   kind: 'machine',
@@ -168,7 +172,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, {
   receives: [],
   hears: [RunAgentShape],
   sends: [],
-  emits: [AgentExitedShape],
+  emits: [AgentExitedShape, CallDueShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

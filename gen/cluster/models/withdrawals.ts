@@ -483,10 +483,10 @@ const settingsOfBeginsWithParentsLease: Settings<BeginsWithParentsLeaseConfig> =
 }
 
 const sitesOfBeginsWithParentsLease: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 162, column: 36, text: 'isEntitled := order is LeaseTicket(_, _, _)', field: 'isEntitled' },
-  /* 1 */ { kind: 'assign', file, line: 163, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
-  /* 2 */ { kind: 'assign', file, line: 164, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
-  /* 3 */ { kind: 'assert', file, line: 165, column: 50, text: 'isEntitled' },
+  /* 0 */ { kind: 'assign', file, line: 161, column: 36, text: 'isEntitled := order is LeaseTicket(_, _, _)', field: 'isEntitled' },
+  /* 1 */ { kind: 'assign', file, line: 162, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
+  /* 2 */ { kind: 'assign', file, line: 163, column: 29, text: 'isEntitled := false', field: 'isEntitled' },
+  /* 3 */ { kind: 'assert', file, line: 164, column: 50, text: 'isEntitled' },
 ]
 
 const rulesOfBeginsWithParentsLease: Rules<BeginsWithParentsLeaseConfig, BeginsWithParentsLeaseState> = {

@@ -6,7 +6,7 @@ use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
-use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, Planned, RunAgent
+use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, Planned, CallDue, RunAgent
 use cluster/outcomes: AgentResult
 use cluster/properties: SoundPlans
 use cluster/replication: Replicator
@@ -31,6 +31,7 @@ machine Instances {
     emit ParametersCompared(job, change: if recorded == Some(planned) then Same else Restarting)
   }
   on RunAgent(job) {
+    emit CallDue(job)
     let label = if addressesActiveInstance(job) then recorded ?? planned else planned
     if job.task == taskStart { active := active + { label } }
     if job.task == taskStop { active := active - { label } }

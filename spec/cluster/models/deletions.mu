@@ -8,7 +8,8 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, TicketStopped
+use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, CallDue, RunAgent,
+  TicketStopped
 use cluster/outcomes: AgentResult, Job
 use cluster/properties: NoFailedPlan, ChangesKept
 use cluster/replication: Replicator
@@ -58,6 +59,7 @@ machine Services {
     }
   }
   on RunAgent(job) {
+    emit CallDue(job)
     wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout
     arm takes(job)
   }

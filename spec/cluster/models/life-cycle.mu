@@ -15,8 +15,8 @@ use cluster/edits: noEdits
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/identity: KeptNames, NodeName, NodelistFile
-use cluster/messages: Cluster, Configuration, Announce, Announced, RunAgent, AgentExited, SubmitRequest, Synchronized,
-  Planned, FirstCib
+use cluster/messages: Cluster, Configuration, Announce, Announced, CallDue, RunAgent, AgentExited, SubmitRequest,
+  Synchronized, Planned, FirstCib
 use cluster/nodelist: Nodelist, Listing, Relisted
 use cluster/provenance: Home
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
@@ -242,6 +242,7 @@ machine Installation {
     }
   }
   on RunAgent(job) {
+    emit CallDue(job)
     if job.task != taskMonitor {
       active := job.task == taskStart
       emit MachineRuns(name, active)

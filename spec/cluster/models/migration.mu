@@ -5,7 +5,7 @@ use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskExpect, taskM
 use cluster/properties: SoundPlans, PoweredOff, PoweredOn
 use cluster/controller: Controller
 use cluster/agent-calls: activeRecordAfter, addressesActiveInstance
-use cluster/messages: Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters, ParametersCompared,
+use cluster/messages: Cluster, Planned, Execute, CallDue, RunAgent, AgentExited, CompareParameters, ParametersCompared,
   Reconfigured, Synchronized
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
@@ -116,6 +116,7 @@ machine GuestAgent {
     )
   }
   on RunAgent(job) {
+    emit CallDue(job)
     if job.name == "address" {
       startedAddress := startedAddress or job.task == taskStart
       emit AgentExited(job, ending: AgentResult(status: statusDone, code: job.expected, at: 0))

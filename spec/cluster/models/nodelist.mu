@@ -8,7 +8,7 @@ use votequorum/messages: QuorumChanged
 use cluster/outcomes: AgentResult
 use cluster/fencer: FencingWanted, FencingOver
 use cluster/controller: Controller
-use cluster/messages: Cluster, ControllerMessage, Announce, Announced, RunAgent, AgentExited
+use cluster/messages: Cluster, ControllerMessage, Announce, Announced, CallDue, RunAgent, AgentExited
 use cluster/nodelist: Nodelist, Listing, Relisted, ShareNodelist, AmendNodes, PeersChanged, Deferred
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
@@ -69,6 +69,7 @@ machine Surroundings {
     }
   }
   on RunAgent(job) {
+    emit CallDue(job)
     emit AgentExited(job, ending: AgentResult(status: statusDone, code: job.expected, at: 0))
   }
   on FencingWanted(node) {

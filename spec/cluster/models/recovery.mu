@@ -8,7 +8,7 @@ use cluster/cleanup: CleanupRequest
 use cluster/outcomes: Job, AgentResult
 use cluster/recovery: RecoveryHint
 use cluster/controller: Controller
-use cluster/messages: Cluster, Announce, RunAgent, AgentExited, SettlingRequested, SubmitRequest
+use cluster/messages: Cluster, Announce, CallDue, RunAgent, AgentExited, SettlingRequested, SubmitRequest
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
@@ -41,6 +41,7 @@ machine GroupAgents {
   timer works(job: Job) = 100ms
 
   on RunAgent(job, notice) {
+    emit CallDue(job)
     if job.task == taskStart { expecting := expecting - { job.name } }
     match notice {
       None => ignore "the operation is not a stop"

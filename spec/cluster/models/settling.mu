@@ -13,7 +13,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, Reconfigured, RunAgent
+use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, Reconfigured, CallDue, RunAgent
 use cluster/outcomes: AgentResult, Job, isAdoptingProbe, isProbe, valueOne
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms
@@ -45,6 +45,7 @@ machine PromptAgents {
 
   on Reconfigured(cluster) { configured := labelIn(cluster) }
   on RunAgent(job) {
+    emit CallDue(job)
     if job.task == taskStart { active := active + { job.name } }
     if job.task == taskStop {
       active := active - { job.name }

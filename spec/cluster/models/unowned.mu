@@ -4,7 +4,7 @@ use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, task
 use policy/state: unknown
 use cluster/properties: SoundPlans
 use cluster/controller: Controller
-use cluster/messages: Cluster, RunAgent, AgentExited
+use cluster/messages: Cluster, CallDue, RunAgent, AgentExited
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
@@ -38,6 +38,7 @@ machine TwoAgents {
   timer takes(job: Job) = 1s
 
   on RunAgent(job) {
+    emit CallDue(job)
     if job.task == taskStart { services := services + { job.name } }
     if job.interval == 0 { arm takes(job) } else { finish(job) }
   }

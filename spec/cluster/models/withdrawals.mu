@@ -94,7 +94,6 @@ model WithdrawalRules {
   nodes members: 1 of Delaying {
     RoomPort { room: 2, quorum: 1, all: 1, general: true },
     Controller { initial: sized(1), comparesPlans: false },
-    Executor { callsWait: true },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -170,7 +169,7 @@ stack SteppingParent = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Repli
 stack DelayingOutpost = Outpost, RemoteExecutor, Executor, DelayedAgent
 
 model WaitingStartOnSatellite {
-  nodes satellite: 1 of DelayingOutpost { Outpost { room: 2, members: members }, Executor { callsWait: true } }
+  nodes satellite: 1 of DelayingOutpost { Outpost { room: 2, members: members } }
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 1 of SteppingParent {
     RoomPort { room: 2, quorum: 1 },

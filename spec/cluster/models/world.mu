@@ -10,7 +10,7 @@ use cluster/disruptions: Condition, ConditionChanged, TrueRole
 use cluster/outcomes: Job, AgentResult, Instance, failed
 use cluster/cleanup: CleanupRequest
 use cluster/controller: Controller
-use cluster/messages: Cluster, RunAgent, AgentExited, SubmitRequest, RequestAnswered, Planned, Reconfigured,
+use cluster/messages: Cluster, CallDue, RunAgent, AgentExited, SubmitRequest, RequestAnswered, Planned, Reconfigured,
   Synchronized, CompareParameters, ParametersCompared, Inherited
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
@@ -156,6 +156,7 @@ machine Trials {
   }
   on Planned(cluster) { planned := labelIn(cluster) }
   on RunAgent(job) {
+    emit CallDue(job)
     if job.name == "address" {
       runAddress(job)
       return

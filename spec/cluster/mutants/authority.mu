@@ -21,7 +21,7 @@ mutant RivalUsesChange of Replicator on LoserKeepsChange {
 
 /// A node that was fenced acts alone on its old CIB.
 mutant TrustsRestartedNode of Replicator on SplitPairChanges {
-  change `couldAct and witnesses != {}` to `couldAct`
+  change `couldActAlone(holders, p) and witnesses != {}` to `couldActAlone(holders, p)`
   caught by neverMissed
 }
 
@@ -39,7 +39,7 @@ mutant OutdatedCopyVouches of Replicator on EmptyFolderVotes {
 
 /// Three nodes trust a witness, although a majority changes the CIB without fencing it first.
 mutant TrustsAnyWitness of Replicator on EmptyFolderVotes {
-  change `couldAct and witnesses != {}` to `witnesses != {}`
+  change `couldActAlone(holders, p) and witnesses != {}` to `witnesses != {}`
   caught by neverMissed
 }
 

@@ -18,7 +18,7 @@ signal HeirsFound(heirs: set<Node>, revision: Revision)
 
 part of Replicator {
   durable {
-    /// The folder has been empty, and this node has not been in a quorate ring with the newest CIB since.
+    /// The folder has been empty or damaged, and this node has not been in a quorate ring with the newest CIB since.
     lacksState: bool = false
   }
   state {

@@ -1,5 +1,5 @@
 import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
-import type { Given, SbdFile, SbdHeader } from '../../formats/sbd.ts'
+import { type Given, type SbdFile, type SbdHeader, shortestMsgwait } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
 import { type Cluster, type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, secondsOf } from './cluster.ts'
 
@@ -42,7 +42,7 @@ function watchdogOf({ settings, file }: SbdFile): Given<number> {
 }
 
 /** Twice the watchdog timeout, as sbd advises. A node that has lost its disk feeds its watchdog for 4 s more (spec/cluster/models/sbd.mu). */
-const leastMsgwait = (watchdog: number): number => Math.max(2 * watchdog, watchdog + 5)
+const leastMsgwait = (watchdog: number): number => Math.max(2 * watchdog, shortestMsgwait(watchdog))
 
 function shortMsgwait({ watchdog, msgwait }: SbdHeader): Mismatch[] {
   const least = leastMsgwait(watchdog.value)
@@ -51,7 +51,7 @@ function shortMsgwait({ watchdog, msgwait }: SbdHeader): Mismatch[] {
   const remedy = `with the cluster stopped, create the header again with msgwait ${least} (sbd -4)`
   return [
     mismatch(
-      msgwait.value <= watchdog.value ? 'error' : 'warning',
+      msgwait.value < shortestMsgwait(watchdog.value) ? 'error' : 'warning',
       'timeoutsFit',
       [msgwait, watchdog],
       meaning,

@@ -93,6 +93,7 @@ const runNode: Verb = daemon(
 
 export const node: Noun = new Noun('node', 'run a node, or put one in standby', {
   otherwise: runNode,
+  startsDaemon: true,
   actions: [runNode, ...nodeActions],
 })
 
@@ -115,6 +116,7 @@ const runSatellite = daemon(
 
 export const satellite: Noun = new Noun('satellite', 'run a node outside the ring, or choose its parent', {
   otherwise: runSatellite,
+  startsDaemon: true,
   actions: [runSatellite, ...satelliteActions, ...satelliteNodeActions],
 })
 

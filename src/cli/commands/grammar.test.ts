@@ -117,3 +117,8 @@ test('a noun alone lists its actions if the usual one needs an argument', async 
   const { status, stderr } = await muster('simulate')
   expect([status, stderr]).toEqual([4, expect.stringMatching(/Actions:\s+cluster/)])
 })
+
+test.each(['node', 'satellite'])('muster %s alone lists its actions, and starts no daemon', async noun => {
+  const { status, stderr } = await muster(noun)
+  expect([status, stderr]).toEqual([4, expect.stringMatching(/Actions:\s+run/)])
+})

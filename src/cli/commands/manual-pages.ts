@@ -57,7 +57,7 @@ function bodyOf(definition: Definition): readonly string[] {
     ...leaves.map(([words, verb]) => `\\fBmuster ${text(words)}\\fR ${text(verb.usage())}`),
     '.fi',
     definition instanceof Noun ? '.SH ACTIONS' : '.SH OPTIONS',
-    ...(usual ? [`Without an action, it is \\fB${text(usual.name())}\\fR.`] : []),
+    ...(usual ? [`${(definition as Noun).whenUsual}, it is \\fB${text(usual.name())}\\fR.`] : []),
     ...leaves.flatMap(([, verb]) => [
       ...(verb === definition ? [] : [`.SS ${text(verb.name())}`, text(verb.description())]),
       ...optionsOf(verb),

@@ -5,6 +5,8 @@ interface NounParts {
   readonly actions: readonly Verb[]
   /** The one of `actions` that runs if none is named. */
   readonly otherwise?: Verb
+  /** `otherwise` starts a daemon, so the bare noun prints the help, unless systemd waits for that daemon. */
+  readonly startsDaemon?: true
 }
 
 /** A command whose next word is an action: `muster resource move web beta`. */
@@ -12,17 +14,22 @@ export class Noun extends Command {
   readonly actions: readonly Verb[]
   /** The action that runs if none is named. */
   readonly usual: Verb | undefined
+  /** When it does so, as the beginning of a sentence. */
+  readonly whenUsual: string
+  readonly #startsDaemon: boolean
 
-  constructor(name: string, about: string, { actions, otherwise }: NounParts) {
+  constructor(name: string, about: string, { actions, otherwise, startsDaemon }: NounParts) {
     super(name)
     this.actions = actions
     this.usual = otherwise
+    this.whenUsual = startsDaemon ? 'With only options' : 'Without an action'
+    this.#startsDaemon = startsDaemon === true
     this.description(about)
       .usage(otherwise ? '[action]' : '<action>')
       .helpCommand(false)
     this.commandsGroup('Actions:')
     for (const action of actions) this.addCommand(action, { isDefault: action === otherwise })
-    const usual = this.usual ? `Without an action: ${this.usual.name()}. ` : ''
+    const usual = this.usual ? `${this.whenUsual}: ${this.usual.name()}. ` : ''
     this.addHelpText('after', `\n${usual}muster ${name} ACTION --help shows its options and examples.`)
   }
 
@@ -42,6 +49,7 @@ export class Noun extends Command {
     const word = words[at]
     // The complaint of an action that was not named would hide the other actions.
     if (words.length === 0 && this.usual?.registeredArguments.some(one => one.required)) this.help({ error: true })
+    if (words.length === 0 && this.#startsDaemon && !process.env.NOTIFY_SOCKET) this.help({ error: true })
     if (word === undefined || word.startsWith('-')) return words
     if (this.actions.some(one => one.name() === word)) return [word, ...words.toSpliced(at, 1)]
     if (this.usual?.registeredArguments.length) return words

@@ -8,7 +8,6 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import {
   configureFromConf,
   configureNode,
-  executorConfig,
   ignoredOptions,
   machineConfigs,
   type Promises,
@@ -165,7 +164,6 @@ async function configureStack(
     ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
     ...(cluster && {
       Controller: { initial: cluster },
-      Executor: executorConfig,
       Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
     }),
   })

@@ -75,8 +75,8 @@ export function fence(name: string, action: 'reboot' | 'off'): Change {
         { do: 'fence', node: name, action },
         fencingMs,
       ),
-    propose: async (_, live) => {
-      requireQuorum(live)
+    propose: async (node, live) => {
+      await requireQuorum(node, live)
       return { fence: nameIn(live, name) }
     },
     fences: true,
@@ -86,8 +86,8 @@ export function fence(name: string, action: 'reboot' | 'off'): Change {
 export function unfence(name: string): Change {
   return {
     make: node => node<ChangeResult>({ do: 'fence', node: name, action: 'on' }, fencingMs),
-    propose: async (_, live) => {
-      requireQuorum(live)
+    propose: async (node, live) => {
+      await requireQuorum(node, live)
       nameIn(live, name)
       return {}
     },
@@ -97,11 +97,11 @@ export function unfence(name: string): Change {
 export function confirmFenced(name: string): Change {
   return {
     make: node => node<ChangeResult>({ do: 'resources-confirm-fenced', node: name }),
-    propose: async (_, live) => {
+    propose: async (node, live) => {
       const uname = nameIn(live, name)
       const state = childrenOf(within(live, 'status'), 'node_state').find(one => one.attributes.uname === uname)
       if (state?.attributes.in_ccm === 'true') throw new Refusal(`${name} is still a member of the ring`)
-      requireQuorum(live)
+      await requireQuorum(node, live)
       return { confirmFenced: uname }
     },
   }
@@ -112,7 +112,7 @@ export function confirmRole(resource: string, name: string, role: 'stopped' | 'u
   return {
     make: node => node<ChangeResult>(request),
     propose: async (node, live) => {
-      requireQuorum(live)
+      await requireQuorum(node, live)
       await node({ ...request, dryRun: true })
       return {}
     },

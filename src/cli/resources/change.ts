@@ -4,6 +4,7 @@ import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type PlacementChange, placementLines } from '../../report/placement-changes.ts'
 import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
+import type { QuorumStatus } from '../../runtime/groups/quorum-info.ts'
 import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import { defaultWaitMs, quorumAdvice } from '../../runtime/protocol/operator-requests.ts'
 import type { Preview } from '../../runtime/resources/cib/editor.ts'
@@ -89,7 +90,7 @@ export function cibChange(
   return {
     make: node => send<ChangeResult>(node, {}),
     propose: async (node, live) => {
-      requireQuorum(live)
+      await requireQuorum(node, live)
       const { xml, reloads } = await send<Preview>(node, { dryRun: true })
       return { cib: cibIn(xml), reloads }
     },
@@ -125,8 +126,10 @@ export async function checkedCib(file: string): Promise<string> {
   return text
 }
 
-export function requireQuorum(live: Element): void {
-  if (live.attributes['have-quorum'] !== '1') throw new Refusal(`this partition has no quorum. ${quorumAdvice}`)
+export async function requireQuorum(node: Ask, live: Element): Promise<void> {
+  if (live.attributes['have-quorum'] === '1') return
+  const { totalVotes } = await node<QuorumStatus>({ do: 'quorum' })
+  throw new Refusal(`this partition has no quorum. ${quorumAdvice(totalVotes)}`)
 }
 
 export const timeoutMsOf = ({ timeout }: ChangeOptions): number =>

@@ -30,7 +30,7 @@ export function stepsToStart(conf: CorosyncConf, origin: Origin): Step[] {
     { text: 'Start the nodes', commands: nodes.map(node => on(origin, node, start)) },
     { text: 'See that all are online', commands: [on(origin, first, 'muster resource status')] },
     {
-      text: `Add a fence device${isPair(conf) ? `, ${raceAdvice}` : ''}, and test it`,
+      text: 'Add a fence device, and test it',
       commands: [
         on(origin, first, 'muster agent list fence'),
         on(origin, first, 'muster fence create NAME AGENT PARAMETER=VALUE --wait'),

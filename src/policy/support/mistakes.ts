@@ -1,5 +1,6 @@
 import { readBoolean, readRole } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
+import { shown } from '../../formats/value-kinds.ts'
 import type { Document } from '../document.ts'
 import { descendants, differs, type Limitation, unsafe } from './limitation.ts'
 
@@ -9,6 +10,7 @@ const switches = [
   'fencing-enabled',
   'startup-fencing',
   'maintenance-mode',
+  'stop-all-resources',
   'is-managed',
   'maintenance',
   'promotable',
@@ -31,12 +33,17 @@ export function mistakesIn({ configuration }: Document): readonly Limitation[] {
         if (!ids.has(device)) found.push(differs(at, `this fencing level always fails: there is no device ${device}`))
     if (at.name !== 'meta_attributes' && at.name !== 'cluster_property_set') continue
     for (const pair of at.children) {
-      const { name = '', value = '' } = pair.attributes
+      const { id, name = '', value = '' } = pair.attributes
       if (!isValid(name, value.toLowerCase()))
-        found.push(differs(pair, `${name} has an invalid value: its default applies`))
+        found.push(unsafe(pair, `${id}: ${name} cannot be ${shown(value)}; expected ${expectedOf(name)}`))
     }
   }
   return found
+}
+
+function expectedOf(name: string): string {
+  if (name === 'target-role') return 'Started, Stopped, Promoted or Unpromoted'
+  return name === 'no-quorum-policy' ? `one of ${quorumPolicies.join(', ')}` : 'true or false'
 }
 
 function isValid(name: string, value: string): boolean {

@@ -205,6 +205,3 @@ export function ignoredOptions(conf: CorosyncConf, use: 'run' | 'served' | 'expl
   const quorumSpan = spans.get('quorum') ?? fileStart
   return [warning('CF020', notCounted, quorumSpan), ...found]
 }
-
-/** `resources/jobs.ts` asks before it lets a start or promotion begin. */
-export const executorConfig = { callsWait: true }

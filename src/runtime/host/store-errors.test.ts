@@ -72,7 +72,9 @@ test('a node whose reserve is damaged keeps its state file, and warns once', () 
   for (const copy of [1, 2]) writeFileSync(`${file}.reserve-${copy}`, 'torn')
   const onDamage = vi.fn()
   for (const _ of [1, 2]) expect(open({ onDamage }).kept.state).toMatchObject([{ count: 7 }])
-  expect(onDamage.mock.calls).toEqual([[expect.stringContaining('while the disk was full may be lost')]])
+  expect(onDamage.mock.calls).toEqual([
+    [expect.stringContaining('may lack changes that were made while the disk was full')],
+  ])
 })
 
 test('a failed save may be tried again', () => {

@@ -65,6 +65,8 @@ export interface StoreOptions {
   readonly files?: Files
   /** For a node that can rejoin without its state: a damaged file is renamed instead of refused, and this logs it. */
   readonly onDamage?: (text: string) => void
+  /** Marks a state that may lack its latest changes, because its reserve is damaged. It is saved before the reserve is renewed. */
+  readonly asOutdated?: (stored: Stored) => Stored
   /** The size of the reserve for a full disk. Without one, a save on a full disk fails. */
   readonly reserveBytes?: number
   /** A machine that tolerates the loss of its latest changes, which may therefore wait until the disk has space. */
@@ -223,21 +225,22 @@ function load(
   reserve: Reserve,
   options: StoreOptions,
 ): { readonly kept: LoadedState; readonly found?: StateFile; readonly wasDamaged?: true } {
-  const { adapt = stored => stored, files = realFiles } = options
+  const { adapt = stored => stored, asOutdated, files = realFiles } = options
   const found = readStateFile(files, file, self)
   if (found === undefined) return { kept: { incarnation: 0 } }
   if ('damage' in found) return { kept: handleDamage(file, found.damage, options), wasDamaged: true }
   if (reserve.found === 'damaged') {
     const why = 'neither copy of its reserve matches its checksum'
     if (!options.onDamage) throw refusal(file, why)
-    options.onDamage(`${file} is intact, but ${why}. Changes that were made while the disk was full may be lost`)
+    options.onDamage(`${file} is intact, but ${why}. It may lack changes that were made while the disk was full`)
   }
   const record = typeof reserve.found === 'object' && reserve.found.base === found.checksum ? reserve.found : undefined
   const incarnation = (record ?? found).lives
   const json = record ? (jsonWithDelta(found.kept as Json, record.delta) as Stored | null) : found.kept
   if (json === null) return { kept: { incarnation }, found }
-  const stored = adapt(json)
-  if (typeof stored === 'string') throw new MisfitError(file, stored)
+  const adapted = adapt(json)
+  if (typeof adapted === 'string') throw new MisfitError(file, adapted)
+  const stored = reserve.found === 'damaged' && asOutdated ? asOutdated(adapted) : adapted
   const state = decodeKept(stack, stored)
   // The path begins with `input.kept`, which has a meaning only in a trace.
   if ('why' in state) throw new MisfitError(file, [state.path.slice(2).join('.'), state.why].filter(Boolean).join(': '))

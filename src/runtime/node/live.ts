@@ -87,6 +87,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       ...(lost && { onDamage: lost.onDamage, loss: lost.loss }),
       ...(options.members && {
         adapt: stored => withCurrentCib(stored, { recompiled, withEncryptedSource }),
+        asOutdated: stored => ({ ...stored, Replicator: { ...stored.Replicator, lacksState: true } }),
         reserveBytes: largeReserveBytes,
         deferrable: 'CibStore',
         probesDisk: true,

@@ -91,5 +91,7 @@ export const fenceVerbs = {
   'resources-actions': {},
 } satisfies Verbs
 
-/** Follows the refusal of a change in a partition without quorum. */
-export const quorumAdvice = 'If you have made sure that the other nodes are off: muster quorum expected VOTES'
+/** Follows the refusal of a change in a partition without quorum, whose members have these votes. */
+export function quorumAdvice(votes: number): string {
+  return `If you have made sure that the other nodes are off: muster quorum expected ${votes}`
+}

@@ -21,7 +21,7 @@ import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { quorumAdvice } from '../protocol/operator-requests.ts'
 import type { Request, ResourceRequest } from '../protocol/request.ts'
-import { awaitsOperator, outdatedNotes, rivalNotes } from './authority.ts'
+import { outdatedNotes, presentVotes, rivalNotes, unattended } from './authority.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
@@ -94,6 +94,7 @@ export function createRequests(
     context,
   )
 
+  const advice = (): string => quorumAdvice(presentVotes(node, state()))
   const whyStalled = (): string | undefined => [...versionNotes(node, state()), ...wantedCibNotes(node, state())][0]
 
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
@@ -114,12 +115,8 @@ export function createRequests(
       const ms = Math.min(stableRingMs, timeoutMs - waitedMs)
       done = await awaitWithTimeout(system.clock, ms, answer)
       waitedMs += ms
-      if (
-        done === undefined &&
-        !('ticket' in fields) &&
-        hasRing() &&
-        !(kind === 'Revise' && awaitsOperator(node, state()))
-      )
+      const isHeld = kind === 'Revise' && unattended(node, state()).size > 0
+      if (done === undefined && !('ticket' in fields) && hasRing() && !isHeld)
         timeoutMs = Math.max(timeoutMs, Math.min(waitedMs + patience(), slowMembersMs))
     }
     waiting.delete(id)
@@ -133,15 +130,15 @@ export function createRequests(
     const slow = done === undefined && controller().phase === 'Acting'
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
     if (controller().quorate || replicator()?.writable) return { error: `${why}; ${unconfirmed}`, code: 'unconfirmed' }
-    if (!wasWritable) return { error: `this partition has no quorum. ${quorumAdvice}` }
-    return { error: `this partition has no quorum; ${unconfirmed}. ${quorumAdvice}`, code: 'unconfirmed' }
+    if (!wasWritable) return { error: `this partition has no quorum. ${advice()}` }
+    return { error: `this partition has no quorum; ${unconfirmed}. ${advice()}`, code: 'unconfirmed' }
   }
 
   /** Gives a CIB to a ring that has none. The barrier shows that all members have adopted it. */
   async function supply(compiled: Cluster): Promise<Result> {
     // The key identifies the cluster, and this node's present one may be that of another.
     const given = rec({ ...compiled, source: withDerivedKey(compiled.source, String(system.clock.wall())) }) as Cluster
-    if (!replicator()?.hasQuorum) return { error: `this partition has no quorum. ${quorumAdvice}` }
+    if (!replicator()?.hasQuorum) return { error: `this partition has no quorum. ${advice()}` }
     const adopted = new Promise<void>(resolve => (onSynchronized = resolve))
     sendSignal(rec({ kind: 'SupplyCib', cluster: given }))
     await awaitWithTimeout(system.clock, patience(), adopted)

@@ -150,7 +150,7 @@ describe('an order', () => {
     const answer = resources.ask({ do: 'resources-ticket', ticket: 'shop', granted: true })
     emit('Answer', { id: 1, done: false })
     expect(await answer).toEqual({
-      error: expect.stringMatching(/^this partition has no quorum\. .*muster quorum expected/),
+      error: expect.stringMatching(/^this partition has no quorum\. .*muster quorum expected 1$/),
     })
   })
   test('waits through two membership changes, and is then withdrawn with an unknown outcome', async () => {

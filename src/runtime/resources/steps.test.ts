@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { deletionsBetween, withDeletions } from '../../../gen/cluster/deletions.ts'
 import { emptyHistory, withAgentResult, withOutdatedParameters } from '../../../gen/cluster/outcomes.ts'
+import { addBan } from '../../../gen/cluster/planner/bans.ts'
 import { idleInput, planTransition } from '../../../gen/cluster/planner.ts'
 import { readySteps, type Step, stepsOf, withPredecessors } from '../../../gen/cluster/steps.ts'
 import { tags } from '../../../gen/tags.ts'
@@ -80,4 +82,16 @@ test('a promotion waits for the demotion of a cloned group that is only half pro
       )[0],
   )
   expect(withPredecessors(steps, setOf([promotion])).has(demotion)).toBe(true)
+})
+
+test('deleted resources stop in their former order beside a ban that the planner has added', () => {
+  const states = { a: (runs('files') + runs('web')).replace('</lrm_resources></lrm><lrm><lrm_resources>', '') }
+  const cibWith = (resources: string) =>
+    decided({ resources: dummy('other') + resources, states, quorate: false }).input.cib
+  const [before, after] = [cibWith(`<group id="site">${dummy('files')}${dummy('web')}</group>`), cibWith('')]
+  const cib = withDeletions(after, deletionsBetween(before, after, setOf([])))
+  const { steps } = planTransition(idleInput(addBan(cib, 0, 0, 1, 'joined-without-quorum')))
+  const stopOf = (name: string) =>
+    [...steps].find(([, { deed }]) => deed.job?.name === name && deed.job.task === 'stop')?.[0]
+  expect(withPredecessors(steps, setOf([stopOf('files')])).items).toContain(stopOf('web'))
 })

@@ -4,6 +4,8 @@ import { runSchedule } from './run.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
 import { request } from './system.ts'
 import { pair } from './testing/pair.ts'
+import { mutant as changed } from './testing/play.ts'
+import { folders } from './world.ts'
 
 const spec = await shippedSpec()
 const withDevice = pair({ quorum: 'device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.0.0.9\nalgorithm: ffsplit\n}\n}' })
@@ -11,9 +13,9 @@ const trio = pair({ size: 3, hosts: 'a1 a2 a3' })
 const edit = (at, name) => ({ at, kind: 'conditional-edit', on: [name], ms: 0 })
 const fault = (at, kind, name, ms) => ({ at, kind, on: [name], ms, unit: 'node' })
 
-async function play(setup, faults, machines = spec) {
+async function play(setup, faults, machines = spec, observe = undefined) {
   const lines = []
-  const trial = { spec: machines, setup, facts: setup.sites.map(factsOf), seed: 1 }
+  const trial = { spec: machines, setup, facts: setup.sites.map(factsOf), seed: 1, observe }
   const { violation } = await runSchedule(trial, faults, line => lines.push(line))
   const log = lines.join('\n')
   const done = [...log.matchAll(/operator: mark-(\d+)-set at epoch \d+ on \w+: \{"done":true/g)].map(one =>
@@ -80,4 +82,46 @@ test('the changes after an override outlast the return of a node with a later ri
     lines.join('\n'),
   )
   expect(Number.parseInt(lost, 16)).toBeGreaterThan(Number.parseInt(kept, 16))
+})
+
+test('a change that waits for a rival fails early if maintenance keeps the cluster from fencing it', async () => {
+  const faults = [
+    { at: 10_000, kind: 'maintenance', on: ['a1'], ms: 80_000 },
+    fault(15_000, 'power-off', 'a2', 70_000),
+    edit(25_000, 'a1'),
+  ]
+  const setup = pair()
+  const lines = []
+  await runSchedule({ spec, setup, facts: setup.sites.map(factsOf), seed: 1 }, faults, line => lines.push(line))
+  const refusal = lines.find(line => /operator: mark-1-set.*run: muster fence reboot a2/.test(line))
+  expect(Number.parseFloat(refusal)).toBeLessThan(70)
+})
+
+test('a node whose reserve files are damaged does not vouch for its CIB', async () => {
+  const faults = [
+    fault(15_000, 'sigterm', 'a3', 25_000),
+    fault(30_000, 'power-off', 'a1', 60_000),
+    fault(30_000, 'power-off', 'a2', 10_000),
+  ]
+  const damage = world =>
+    world.clock.at(35_000, () => {
+      for (const copy of [1, 2]) world.machines[1].disk.overwrite(`${folders.node}/kept_2.reserve-${copy}`, 'damaged')
+    })
+  expect((await play(trio, faults)).waits).toEqual([])
+  expect((await play(trio, faults, spec, damage)).waits.sort()).toEqual(['a2', 'a3'])
+})
+
+test('the last of three nodes to shut down does not vouch for its CIB, since the other two may have returned without it', async () => {
+  const faults = [
+    fault(15_000, 'sigterm', 'a1', 35_000),
+    fault(20_000, 'sigterm', 'a3', 30_000),
+    fault(30_000, 'sigterm', 'a2', 60_000),
+    edit(60_000, 'a1'),
+    fault(65_000, 'power-off', 'a3', 60_000),
+    fault(65_000, 'power-off', 'a1', 20_000),
+    fault(66_000, 'state-lost', 'a1', 0),
+  ]
+  expect(await play(trio, faults)).toMatchObject({ violated: undefined, done: [1] })
+  const trusting = await changed('Replicator', 'couldActAlone(claim.heirs, p)', 'true')
+  expect((await play(trio, faults, trusting)).violated).toBe('neverMissed')
 })

@@ -3,7 +3,7 @@ import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { configureNode, executorConfig, machineConfigs } from '../../runtime/control/configure.ts'
+import { configureNode, machineConfigs } from '../../runtime/control/configure.ts'
 import type { Daemon, DaemonOptions } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { combineListeners } from '../../runtime/groups/listeners.ts'
@@ -209,7 +209,6 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
           takesProposals: world.setup.proposals === true,
           ...(!world.setup.booth && { window: 3 }),
         },
-        Executor: executorConfig,
         Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
       }),
     )

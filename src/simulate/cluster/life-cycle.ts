@@ -84,7 +84,8 @@ export function runLifeCycle(world: World): LifeCycle {
     }
   }
 
-  function install(machine: Machine): void {
+  function install(machine: Machine, folder: 'empty' | 'copied'): void {
+    if (folder === 'empty') for (const one of world.observers) one.startsEmpty?.(machine)
     unused.delete(machine)
     machine.retired = false
     site.rewired.set(entryOf(machine).address, machine)
@@ -128,7 +129,7 @@ export function runLifeCycle(world: World): LifeCycle {
     if (kind === 'rename-node') next.disk.copyFrom(old.disk, folders.node)
     else for (const one of world.observers) one.stateLost?.(old, 'node')
     writeFiles(machines)
-    install(next)
+    install(next, kind === 'rename-node' ? 'copied' : 'empty')
     if (abandoned) yield* awaitRelease(old)
     abandoned = undefined
     commission(machines)
@@ -142,7 +143,7 @@ export function runLifeCycle(world: World): LifeCycle {
     report(world, site.machines[0] as Machine, { kind: 'Interfered' })
     world.log('operator', `begins ${fault.kind}`)
     if (fault.kind === 'add-node' && next && site.machines.every(one => one.nodeid !== next.nodeid)) {
-      install(next)
+      install(next, 'empty')
       commission([...site.machines, next])
       writeFiles(site.machines)
     } else if (fault.kind === 'remove-node' && old && others.length >= 3) {

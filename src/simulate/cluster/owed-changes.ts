@@ -5,6 +5,7 @@ import { isFencingEnabled } from '../../../gen/cluster/gate/limits.ts'
 import { type Announce, ringNodesOf } from '../../../gen/cluster/messages.ts'
 import type { Acknowledged, InForce } from '../../../gen/cluster/properties.ts'
 import { clusterAt, membersAt } from './daemon-state.ts'
+import { isIsolated } from './fabric.ts'
 import { diskKinds } from './schedule.ts'
 import { hadFault, type Machine, type Process, type Site, type World } from './world.ts'
 
@@ -45,8 +46,9 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     if (revision.epoch === 0 && revision.ring.seq === ring.seq && copies.has(site))
       excuse(site, 'a ring of empty folders has founded a cluster')
     if (!hadFault(world, machine, diskKinds, 0)) copies.get(site)?.add(machine)
-    const isSplit = site.machines.some(one => one.on && !membersAt(machine)?.has(one.nodeid))
-    if (cib && isSplit && hasDisjointQuorums(site) && (!isFencingEnabled(cib) || site.unfences))
+    const apart = site.machines.filter(one => one.on && !membersAt(machine)?.has(one.nodeid))
+    const onlyIsolates = site.unfences || apart.some(isIsolated)
+    if (cib && apart.length > 0 && hasDisjointQuorums(site) && (!isFencingEnabled(cib) || onlyIsolates))
       excuse(site, 'no fencing stops the daemon of the other side')
   }
 
@@ -62,6 +64,7 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
         if (forcing.includes((signal as Announce).word.kind)) excuse(site, 'the operator has forced the ring to act')
       }
     },
+    startsEmpty: machine => void forgetful.add(machine),
     stateLost: (machine, unit, how) => {
       const { site } = machine
       if (!site || unit !== 'node') return

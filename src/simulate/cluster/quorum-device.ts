@@ -29,12 +29,14 @@ export function runQuorumDevice(world: World, site: Site): () => void {
   let chosen: string | undefined
 
   function poll({ process, ring }: View, castsVote: boolean): void {
-    const send = (body: object): void => void request(world, process.machine, 'node', body).catch(() => undefined)
+    const send = (body: object) => request(world, process.machine, 'node', body).catch(() => undefined)
     const last = clients.get(process)
     const fresh = last && world.clock.now() - last.polledAt < (device?.timeout ?? 0) / 3
     if (fresh && last.ring === ring && last.castsVote === castsVote) return
-    if (!last) send({ do: 'device-register', name })
-    send({ do: 'device-poll', name, castsVote, ring })
+    const vote = (): void => void send({ do: 'device-poll', name, castsVote, ring })
+    // As in libvotequorum, the registration has returned before the first poll.
+    if (last) vote()
+    else void send({ do: 'device-register', name }).then(vote)
     clients.set(process, { ring, castsVote, polledAt: world.clock.now() })
   }
 

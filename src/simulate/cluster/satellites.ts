@@ -1,6 +1,6 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
-import { configureNode, executorConfig, type MachineConfig } from '../../runtime/control/configure.ts'
+import { configureNode, type MachineConfig } from '../../runtime/control/configure.ts'
 import { type Daemon, type DaemonOptions, startDaemon } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { createGroups } from '../../runtime/groups/groups.ts'
@@ -51,7 +51,6 @@ export function startSimulatedSatellite(
     : { name: 'CorosyncSatellite', machines: satelliteMachines.map(spec) }
   const result = configureNode(stack, process.machine.nodeid, {
     Cpg: { enabled: true },
-    ...(site && { Executor: executorConfig }),
   })
   if ('refused' in result) throw new Error(result.refused.join('; '))
   const parent = (id: NodeId) => world.sites[0]?.machines.find(one => one.nodeid === id) as Machine

@@ -1,10 +1,12 @@
 // Checks what becomes of the changes in `texts`. It follows services by their numbers, and uses none of the client's functions.
 
 import type { Execute } from '../../../gen/cluster/messages.ts'
-import type { Element } from '../../formats/cib/xml.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
+import { idOf, membersOf } from '../../policy/edits/tree.ts'
 import { clusterAt, replicatorAt } from './daemon-state.ts'
 import type { Prediction } from './dry-runs.ts'
 import { isIsolated } from './fabric.ts'
+import { foreignResource } from './foreign-state.ts'
 import { dependentsOf, type Layout, layoutOf, serviceOf } from './layouts.ts'
 import { type Machine, type Site, violate, type World } from './world.ts'
 
@@ -74,6 +76,8 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
   }
 
   function seen(machine: Machine, root: Element): void {
+    // Until it has joined, a node shows the CIB in its folder. The revisions of another cluster say nothing about this one's.
+    if (membersOf(within(root, 'configuration', 'resources')).some(one => idOf(one) === foreignResource)) return
     const [epoch, present] = [Number(root.attributes.epoch), servicesIn(layoutOf(root))]
     const knows = (since: Version): boolean => includes({ ...versionAt(machine), epoch }, since)
     for (const [one, since] of created)

@@ -209,6 +209,8 @@ interface Observer {
   /** A state folder was lost, damaged or replaced by an older one. */
   /** `older`: the folder has been replaced by an earlier copy of itself. */
   readonly stateLost?: (machine: Machine, unit: Unit, how?: 'older') => void
+  /** A new machine is about to join a site without a state folder. */
+  readonly startsEmpty?: (machine: Machine) => void
 }
 
 export const folders: Readonly<Record<Unit, string>> = { node: '/var/lib/muster', booth: '/var/lib/booth' }

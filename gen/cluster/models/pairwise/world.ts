@@ -51,6 +51,8 @@ import { type ActiveSinceBoot, ActiveSinceBootShape } from '../../../cluster/gat
 import {
   type AgentExited,
   AgentExitedShape,
+  type CallDue,
+  CallDueShape,
   type ClockRead,
   ClockReadShape,
   type ClusterRequest,
@@ -356,6 +358,7 @@ const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
 const ClockRead$ = maker<ClockRead>('kind', 'reading')
+const CallDue$ = maker<CallDue>('kind', 'job')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const AgentCalled$ = maker<AgentCalled>('kind', 'job', 'definition')
 const FencingBusy$ = maker<FencingBusy>('kind', 'busy')
@@ -1154,6 +1157,7 @@ function onReadClock(x: DirectedHostWork): void {
 
 function onRunAgent(x: DirectedHostWork, { job }: RunAgent): void {
   const { state } = x
+  x.emit(CallDue$({ kind: 'CallDue', job }))
   if (x.asked(8, job.name === 'web' && job.task !== taskNotify)) {
     state.lastMonitor = x.wrote(9, job.interval > 0 ? job : null)
   }
@@ -1208,18 +1212,18 @@ const settingsOfDirectedHost: Settings<DirectedHostConfig> = {
 }
 
 const sitesOfDirectedHost: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 381, column: 8, text: 'busy != awaitsDevice' },
-  /* 1 */ { kind: 'assign', file, line: 382, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
+  /* 0 */ { kind: 'if', file, line: 382, column: 8, text: 'busy != awaitsDevice' },
+  /* 1 */ { kind: 'assign', file, line: 383, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
   /* 2 */ { kind: 'assign', file, line: 321, column: 5, text: 'active := copies', field: 'active' },
   /* 3 */ { kind: 'assign', file, line: 322, column: 5, text: 'now := time', field: 'now' },
   /* 4 */ { kind: 'if', file, line: 329, column: 8, text: 'active != {}' },
   /* 5 */ { kind: 'assign', file, line: 344, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
   /* 6 */ { kind: 'assign', file, line: 345, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
   /* 7 */ { kind: 'assign', file, line: 346, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 8 */ { kind: 'if', file, line: 357, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
-  /* 9 */ { kind: 'assign', file, line: 358, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
-  /* 10 */ { kind: 'if', file, line: 360, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
-  /* 11 */ { kind: 'assign', file, line: 374, column: 5, text: 'active := copies', field: 'active' },
+  /* 8 */ { kind: 'if', file, line: 358, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
+  /* 9 */ { kind: 'assign', file, line: 359, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
+  /* 10 */ { kind: 'if', file, line: 361, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
+  /* 11 */ { kind: 'assign', file, line: 375, column: 5, text: 'active := copies', field: 'active' },
 ]
 
 const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
@@ -1248,6 +1252,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     | ChangeCib
     | ParametersCompared
     | ClockRead
+    | CallDue
     | AgentExited,
   messages: MachineState | MayBoot | RunErrand | AgentEnded | FencingBusy | AwaitsBoot | AgentCalled,
 }> = {
@@ -1281,6 +1286,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     ChangeCibShape,
     ParametersComparedShape,
     ClockReadShape,
+    CallDueShape,
     AgentExitedShape,
   ],
   sites: sitesOfDirectedHost,

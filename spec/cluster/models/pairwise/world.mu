@@ -19,7 +19,7 @@ use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/gate/roles: ActiveSinceBoot
 use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, Finished, Inherited, ParametersCompared,
-  Planned, ReadClock, Reconfigured, RunAgent, SubmitRequest, Synchronized
+  Planned, ReadClock, Reconfigured, CallDue, RunAgent, SubmitRequest, Synchronized
 use cluster/outcomes: AgentResult, Instance, Job, isProbe
 use cluster/properties: PoweredOff
 use cluster/replication: CibStore, Replicator
@@ -354,6 +354,7 @@ machine DirectedHost {
   on ReadClock { emit ClockRead(reading: LocalTime(utc: now, offset: 0)) }
 
   on RunAgent(job) {
+    emit CallDue(job)
     if job.name == "web" and job.task != taskNotify {
       lastMonitor := if job.interval > 0 then Some(job) else None
     }

@@ -73,7 +73,7 @@ function section(definition: Definition, common: readonly Option[], explained: M
   const examples = leaves.flatMap(([, verb]) => verb.examples).filter(one => /[=:|<]/.test(one))
   return [
     `### muster ${definition.name()}`,
-    ...(usual ? [`Without an action, it is \`${usual.name()}\`.`] : []),
+    ...(usual ? [`${(definition as Noun).whenUsual}, it is \`${usual.name()}\`.`] : []),
     items.join('\n'),
     ...(examples.length > 0 ? [['```text', ...examples, '```'].join('\n')] : []),
   ]

@@ -4,6 +4,7 @@ import type { CibObject } from '../../../formats/cib/crm/objects.ts'
 import { readDefinition } from '../../../formats/cib/crm/read.ts'
 import { reconciled } from '../../../formats/cib/crm/reconcile.ts'
 import { ParseError, scores, Words } from '../../../formats/cib/text/words.ts'
+import { racesUndelayed } from '../../../policy/edits/fence-race.ts'
 import { fitted } from '../../../policy/edits/fit.ts'
 import { promotedName } from '../../../policy/edits/placement.ts'
 import { disabled } from '../../../policy/edits/roles.ts'
@@ -14,7 +15,7 @@ import type { Ask } from '../../shared/live.ts'
 import { Misuse } from '../change.ts'
 import { Agents } from './agents.ts'
 import { withSuggestedOperations } from './operations.ts'
-import { type ReviseOptions, revise } from './revise.ts'
+import { type ReviseOptions, revise, storedCib } from './revise.ts'
 
 interface Options extends ReviseOptions {
   readonly group?: string
@@ -60,8 +61,11 @@ export const create: Command<[string, string, string[]]> = async (node, options,
   return revise(node, { summary: `create ${id}`, edit }, options)
 }
 
-export const createDevice: typeof create = (node, options, id, agent, settings) =>
-  create(node, options, id, `stonith:${agent.replace(/^stonith:/, '')}`, settings)
+export const createDevice: typeof create = async (node, options, id, agent, settings) => {
+  const delay = racesUndelayed(await storedCib(node), settings) ? ['pcmk_delay_max=5s'] : []
+  const at = settings[0] === 'params' ? 1 : 0
+  return create(node, options, id, `stonith:${agent.replace(/^stonith:/, '')}`, settings.toSpliced(at, 0, ...delay))
+}
 
 export const remove: Command<[string[]]> = (node, options, ids) =>
   revise(node, { summary: `delete ${ids.join(', ')}`, edit: root => edits.withoutResources(root, ids) }, options)

@@ -9,7 +9,7 @@ import { type ActionResult, codes, type Fencing, type Operation, statuses } from
 import type { AgentPaths } from './paths.ts'
 import { pause, type RunControl, runProgram } from './program.ts'
 import { notInstalled, unimplemented } from './results.ts'
-import { isSbdDevice, sbdParameters } from './sbd.ts'
+import { isSbdDevice, sbdParameters, whyMsgwaitIsShort } from './sbd.ts'
 
 interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
@@ -41,6 +41,8 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     if ('why' in agent) return notInstalled(agent.why)
     switch (task) {
       case 'start': {
+        const unsafe = isSbdDevice(type) && (await whyMsgwaitIsShort(parameters, paths, control))
+        if (unsafe) return { ...done, code: codes.notConfigured, reason: unsafe }
         const ended = await runFenceAgent(agent, { action: 'monitor', parameters, timeout }, control)
         if (succeeded(ended.status, ended.code)) started.add(resource)
         return ended
@@ -67,6 +69,9 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     if (action === 'list') return findInList(agent, { ...fencing, device: { ...device, parameters } }, control)
     if (!known.has(device.type)) remember(device.type, await readFenceTraits(agent, control))
     const traits = known.get(device.type)
+    const resets = !isQuery(action) && action !== 'on'
+    const unsafe = resets && isSbdDevice(device.type) && (await whyMsgwaitIsShort(parameters, paths, control))
+    if (unsafe) return { ...done, code: codes.notConfigured, reason: unsafe }
     const signal = revoked ? AbortSignal.any([control.signal, revoked]) : control.signal
     if (!isQuery(action) && !undelayed)
       await pause(fencingDelay(fencing, control.system.random), { ...control, signal })

@@ -159,3 +159,13 @@ test('a stop that waits for the stop of the node is told to ignore that order', 
   for (const task of ['start', 'stop'])
     expect(await executor.run(operation(task, unit))).toEqual({ status: 0, code: 0 })
 })
+
+test.each([
+  ['enabled', 6],
+  ['disabled', 0],
+  ['static', 0],
+])('a unit that is %s is validated with %d', async (state, code) => {
+  const { executor, script } = bench()
+  script('bin/systemctl', `[ $1 = is-enabled ] && echo ${state}`)
+  expect((await executor.run(operation('validate-all', unit))).code).toBe(code)
+})

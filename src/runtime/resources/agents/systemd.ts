@@ -19,6 +19,7 @@ export async function runSystemd(operation: Operation, paths: AgentPaths, contro
   const invalid = whyNoUnit(type)
   // A unit that cannot exist is stopped. A failed stop would get the node fenced.
   if (invalid !== undefined) return task === 'stop' ? { status: statuses.done, code: codes.ok } : notInstalled(invalid)
+  if (task === 'validate-all') return validated(type, paths, control)
   const override = overrideOf(type, control.system.unitFolder)
   const reload = () => persisting(['daemon-reload'], paths, control)
   if (override && task === 'start' && written(override, type, paths, control)) {
@@ -32,6 +33,14 @@ export async function runSystemd(operation: Operation, paths: AgentPaths, contro
 
 function systemctl(args: readonly string[], paths: AgentPaths, control: RunControl): Promise<Outcome> {
   return runProgram({ file: 'systemctl', args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
+}
+
+/** A unit that systemd starts at boot would run beside the instance that the cluster has started. */
+async function validated(unit: string, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
+  const outcome = await systemctl(['is-enabled', unit], paths, control)
+  if (outcome.kind !== 'exited' || outcome.output.trim() !== 'enabled') return { status: statuses.done, code: codes.ok }
+  const reason = `systemd starts ${unit} at boot, so it would run twice. On every node, run: systemctl disable ${unit}`
+  return { status: statuses.done, code: codes.notConfigured, reason }
 }
 
 /** The errors of a `systemctl` that could not reach systemd, or has lost it. They say nothing about the unit. */

@@ -22,6 +22,7 @@ import { listedSatellites, namedSatellites, whyNotRemoved } from '../remote/node
 import { replacementOf } from '../replacement.ts'
 import { deletionWarnings } from '../safeguards.ts'
 import { lostBanWarnings } from './changes.ts'
+import { enabledUnits } from './enabled-units.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
 import { shownEpochs } from './shown-epochs.ts'
@@ -150,6 +151,8 @@ export function createEditor(
     const made = propose(before, request)
     await pause()
     if (!('cluster' in made)) return made
+    const enabled = await enabledUnits(before.cluster, made.cluster, executor)
+    if (enabled.length > 0) return { error: enabled.join('\n') }
     const cost = (await checkCost?.(made.cluster.cib, before.cluster.cib)) ?? { warnings: [] }
     await pause()
     if ('error' in cost && !request.restores && !request.acceptsCost) return cost
