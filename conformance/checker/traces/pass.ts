@@ -385,17 +385,11 @@ export class Pass {
       return this.#verdicts.undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#verdicts.undetermined([noEvents], [])
-    const primaries = [...this.#extent.warnings.values()].flatMap(one => (one.kind === 'secondPrimary' ? one.text : []))
-    if (primaries.length > 0 && own?.judgement !== 'rejected') return this.#verdicts.undetermined(primaries, [])
-    if (own) return own
+    const found = own?.judgement === 'rejected' ? own : (this.#verdicts.secondPrimaries() ?? own)
+    if (found) return found
     const broken = this.#checkers.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#verdicts.coverage() }
-    return {
-      judgement: 'undetermined',
-      reasons: broken.map(sayBroken),
-      diagnostics: [],
-      ...this.#verdicts.coverage([]),
-    }
+    return { ...this.#verdicts.undetermined(broken.map(sayBroken), []), ...this.#verdicts.coverage([]) }
   }
 }
 

@@ -53,6 +53,12 @@ export class Verdicts {
     return { judgement: 'undetermined', reasons, diagnostics, ...this.coverage() }
   }
 
+  /** The verdict if a monitor has found a primary that the cluster has not promoted. */
+  secondPrimaries(): Judgement | undefined {
+    const found = [...this.#extent.warnings.values()].flatMap(one => (one.kind === 'secondPrimary' ? one.text : []))
+    return found.length > 0 ? this.undetermined(found, []) : undefined
+  }
+
   coverage(broken: readonly string[] = this.#checkers.broken().map(noteBroken)): Coverage {
     const warnings = [...this.#extent.warnings.values(), ...this.#checkers.warnings()]
     return {

@@ -128,8 +128,8 @@ export async function checkedCib(file: string): Promise<string> {
 
 export async function requireQuorum(node: Ask, live: Element): Promise<void> {
   if (live.attributes['have-quorum'] === '1') return
-  const { totalVotes } = await node<QuorumStatus>({ do: 'quorum' })
-  throw new Refusal(`this partition has no quorum. ${quorumAdvice(totalVotes)}`)
+  const status = await node<QuorumStatus | null>({ do: 'quorum' })
+  throw new Refusal(`this partition has no quorum. ${quorumAdvice(status?.totalVotes ?? 1)}`)
 }
 
 export const timeoutMsOf = ({ timeout }: ChangeOptions): number =>

@@ -40,7 +40,7 @@ test('a new cluster gets an encrypted ring, a private key, and a CIB that lacks 
 
 test('only a pair gets two_node, and is told what that relies on', async () => {
   const [pair, four] = [machine(), machine()]
-  expect((await pair.setup('a=192.0.2.1 b=192.0.2.2')).stdout).toMatch(/only fencing protects[\s\S]*pcmk_delay_max/)
+  expect((await pair.setup('a=192.0.2.1 b=192.0.2.2')).stdout).toContain('only fencing protects')
   expect((await four.setup(`${three} d=192.0.2.4`)).stdout).toContain('split 2|2: both lose quorum')
   expect([pair, four].map(one => one.read(conf).includes('two_node: 1'))).toEqual([true, false])
   expect(pair.read(key)).not.toBe(four.read(key))

@@ -129,5 +129,9 @@ test.each([
   option('stonith-enabled', 'flase'),
   option('no-quorum-policy', 'bogus'),
   cib(trial('r', meta({ 'target-role': 'Stoped' }))),
-  cib('', '<nodes/><fencing-topology><fencing-level target="alpha" index="1" devices="none"/></fencing-topology>'),
-])('a likely mistake gets a warning: %#', text => expect(verdict(text)).toBe('accepted CB012'))
+])('an invalid role or switch is refused: %#', text => expect(verdict(text)).toBe('refused CB006'))
+
+test('a fencing level with an unknown device gets a warning', () => {
+  const level = '<fencing-level target="alpha" index="1" devices="none"/>'
+  expect(verdict(cib('', `<nodes/><fencing-topology>${level}</fencing-topology>`))).toBe('accepted CB012')
+})

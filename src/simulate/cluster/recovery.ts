@@ -48,10 +48,11 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
         mustRecover(world, site) &&
         !site.machines.some(one => waitsForCib(one) && oracle.mayWait(one))),
   )
+  // The end of a maintenance would fail until then.
+  overrideEndlessWait(world, witnesses)
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   supplyLostCib(world, operator)
-  overrideEndlessWait(world, witnesses)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
     one => !isIdle(world, one, sites.includes(one.site as Site)),
   )

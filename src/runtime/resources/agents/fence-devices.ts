@@ -9,7 +9,8 @@ import { type ActionResult, codes, type Fencing, type Operation, statuses } from
 import type { AgentPaths } from './paths.ts'
 import { pause, type RunControl, runProgram } from './program.ts'
 import { notInstalled, unimplemented } from './results.ts'
-import { isSbdDevice, sbdParameters, whyMsgwaitIsShort } from './sbd.ts'
+import { isSbdDevice, sbdParameters } from './sbd.ts'
+import { whyMsgwaitIsShort } from './sbd-header.ts'
 
 interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
