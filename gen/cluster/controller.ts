@@ -4279,7 +4279,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(254, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(254, has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
     state.planFailed = x.wrote(255, false)
@@ -5654,15 +5654,15 @@ const sites: readonly Site[] = [
   /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
   /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
   /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 12, text: 'self in unableToPlan' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 41, column: 12, text: 'unableToPlan == {}' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'phase == Acting' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
   /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
   /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
   /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },

@@ -71,10 +71,9 @@ import { type Ring, RingShape } from '../totem/types.ts'
  *
  * src/docs/run/assumptions.md lists the assumptions, each with a model that fails without it. Tickets add these:
  *
- * - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
- * ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
- * on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
- * restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
+ * - Across sites: clocks drift by at most a twelfth. A site that loses a ticket involuntarily stops or fences the dependent resources
+ * within the sum of its timeouts. That takes a running daemon on each of their machines or a quorate partition that can fence them,
+ * and fencing after a stop that fails.
  * - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
  */
 
@@ -393,11 +392,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 45, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 46, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 49, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 51, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 52, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 44, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 45, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 48, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 51, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -487,9 +486,9 @@ const settingsOfSoundPlans: Settings<SoundPlansConfig> = {
 }
 
 const sitesOfSoundPlans: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 57, column: 57, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 58, column: 48, text: 'false' },
-  /* 2 */ { kind: 'assert', file, line: 59, column: 46, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 56, column: 57, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 57, column: 48, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 58, column: 46, text: 'false' },
 ]
 
 const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
@@ -566,7 +565,7 @@ const settingsOfNoFailedPlan: Settings<NoFailedPlanConfig> = {
 }
 
 const sitesOfNoFailedPlan: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 64, column: 48, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 63, column: 48, text: 'false' },
 ]
 
 const rulesOfNoFailedPlan: Rules<NoFailedPlanConfig, NoFailedPlanState> = {
@@ -710,8 +709,8 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '92:5')
-    at2 = valueAt(state.parents, at2, '93:13')
+    round(turn, 1000000, '91:5')
+    at2 = valueAt(state.parents, at2, '92:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -735,16 +734,16 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 104, column: 33, text: 'isOwed := now', field: 'isOwed' },
-  /* 1 */ { kind: 'assign', file, line: 105, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'if', file, line: 107, column: 8, text: 'revision not in acknowledged' },
-  /* 3 */ { kind: 'assign', file, line: 108, column: 7, text: 'unawaited := unawaited + { n: (get(unawaited, n) ?? {}) + { revision } for n in unstored }', field: 'unawaited' },
-  /* 4 */ { kind: 'assign', file, line: 110, column: 5, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 5 */ { kind: 'when', file, line: 113, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 6 */ { kind: 'when', file, line: 116, column: 10, text: 'not isOlder or lacks(new, (acknowledged - (get(unawaited, node) ?? {})) & changesIn(old))', reason: 'the acknowledgement rests on other disks' },
-  /* 7 */ { kind: 'assert', file, line: 118, column: 27, text: 'not isOlder' },
-  /* 8 */ { kind: 'assert', file, line: 119, column: 23, text: 'preserved' },
-  /* 9 */ { kind: 'assert', file, line: 122, column: 25, text: 'not isOwed or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 103, column: 33, text: 'isOwed := now', field: 'isOwed' },
+  /* 1 */ { kind: 'assign', file, line: 104, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'if', file, line: 106, column: 8, text: 'revision not in acknowledged' },
+  /* 3 */ { kind: 'assign', file, line: 107, column: 7, text: 'unawaited := unawaited + { n: (get(unawaited, n) ?? {}) + { revision } for n in unstored }', field: 'unawaited' },
+  /* 4 */ { kind: 'assign', file, line: 109, column: 5, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 5 */ { kind: 'when', file, line: 112, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 6 */ { kind: 'when', file, line: 115, column: 10, text: 'not isOlder or lacks(new, (acknowledged - (get(unawaited, node) ?? {})) & changesIn(old))', reason: 'the acknowledgement rests on other disks' },
+  /* 7 */ { kind: 'assert', file, line: 117, column: 27, text: 'not isOlder' },
+  /* 8 */ { kind: 'assert', file, line: 118, column: 23, text: 'preserved' },
+  /* 9 */ { kind: 'assert', file, line: 121, column: 25, text: 'not isOwed or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -863,13 +862,13 @@ const settingsOfNoRevival: Settings<NoRevivalConfig> = {
 }
 
 const sitesOfNoRevival: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 136, column: 33, text: 'isOwed := now', field: 'isOwed' },
-  /* 1 */ { kind: 'assign', file, line: 137, column: 22, text: 'latest := latest - { node }', field: 'latest' },
-  /* 2 */ { kind: 'if', file, line: 140, column: 8, text: 'node not in latest' },
-  /* 3 */ { kind: 'assign', file, line: 141, column: 7, text: 'used := { seq: earlier for seq, earlier in used where seq <= ring.seq }', field: 'used' },
-  /* 4 */ { kind: 'assert', file, line: 145, column: 28, text: 'not isOwed or isKept or older(revision, earlier) and get(latest, node) != Some(seq)' },
-  /* 5 */ { kind: 'assign', file, line: 147, column: 5, text: 'used[ring.seq] := revision', field: 'used' },
-  /* 6 */ { kind: 'assign', file, line: 148, column: 5, text: 'latest[node] := ring.seq', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 135, column: 33, text: 'isOwed := now', field: 'isOwed' },
+  /* 1 */ { kind: 'assign', file, line: 136, column: 22, text: 'latest := latest - { node }', field: 'latest' },
+  /* 2 */ { kind: 'if', file, line: 139, column: 8, text: 'node not in latest' },
+  /* 3 */ { kind: 'assign', file, line: 140, column: 7, text: 'used := { seq: earlier for seq, earlier in used where seq <= ring.seq }', field: 'used' },
+  /* 4 */ { kind: 'assert', file, line: 144, column: 28, text: 'not isOwed or isKept or older(revision, earlier) and get(latest, node) != Some(seq)' },
+  /* 5 */ { kind: 'assign', file, line: 146, column: 5, text: 'used[ring.seq] := revision', field: 'used' },
+  /* 6 */ { kind: 'assign', file, line: 147, column: 5, text: 'latest[node] := ring.seq', field: 'latest' },
 ]
 
 const rulesOfNoRevival: Rules<NoRevivalConfig, NoRevivalState> = {
@@ -1043,24 +1042,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 172, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 173, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 177, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 178, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 179, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 181, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 182, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 184, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 187, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 188, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 189, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 193, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 194, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 195, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 197, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 200, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 201, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 171, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 172, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 173, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 176, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 177, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 178, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 180, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 181, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 183, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 186, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 187, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 188, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 192, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 193, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 194, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 196, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 199, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 200, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -1199,7 +1198,7 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
 
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '233:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '232:48'), target))
 }
 
 function clear(x: ResetInTimeWork, machine: NodeId): void {
@@ -1215,15 +1214,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 226, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 227, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 216, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 216, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 220, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 221, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 224, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 230, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 233, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 225, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 226, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 215, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 215, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 219, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 220, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 223, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 229, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 232, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1335,9 +1334,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 262, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 264, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 265, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 261, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 263, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 264, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {

@@ -385,15 +385,11 @@ export class Pass {
       return this.#verdicts.undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#verdicts.undetermined([noEvents], [])
-    if (own) return own
+    const found = own?.judgement === 'rejected' ? own : (this.#verdicts.secondPrimaries() ?? own)
+    if (found) return found
     const broken = this.#checkers.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#verdicts.coverage() }
-    return {
-      judgement: 'undetermined',
-      reasons: broken.map(sayBroken),
-      diagnostics: [],
-      ...this.#verdicts.coverage([]),
-    }
+    return { ...this.#verdicts.undetermined(broken.map(sayBroken), []), ...this.#verdicts.coverage([]) }
   }
 }
 

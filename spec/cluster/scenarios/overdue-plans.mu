@@ -111,3 +111,13 @@ scenario "a confirmed grant does not end the pause after a second abandoned plan
   settle for 2s
   expect not 1.planFailed and 1.PromptAgents.active == { "web" }
 }
+
+scenario "a member withdraws a report of a failed plan that arrives after its next success" on ScriptedController {
+  run Regular(firstRing, { 1 }) at 1
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Synchronized(sized(1), {}, unchallenged) at 1
+  settle for 1s
+  run Announced(CanPlan(firstRing, able: false), from: 1) at 1
+  settle for 1s
+  expect 1.unableToPlan == {}
+}

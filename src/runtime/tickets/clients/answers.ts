@@ -36,7 +36,7 @@ export interface Client {
 // biome-ignore format: a table of constants
 const resultCodes: Readonly<Record<string, string>> = {
   Success: '', Pending: 'Pend', Overgrant: 'Over', Idle: 'Tidl', Redirect: 'Redr',
-  HandlerFailed: 'XPrg', PrerequisiteFailed: 'APrq', More: 'More', Revoking: 'More',
+  HandlerFailed: 'XPrg', PrerequisiteFailed: 'APrq', More: 'More', Revoking: 'More', NoCluster: 'More', NotWritten: 'Pend',
 }
 
 const pollMs = 100
@@ -83,8 +83,8 @@ export function createRequestHandler(
   async function grant(request: ClientRequest, ticket: Ticket, client: Client): Promise<Answer> {
     const answer = await announced(ticket.grant(request.immediate), client)
     const own = members().find(one => one.id === self)?.ip
-    if (answer.result === 'More' && request.wait) await until(() => ticket.status().leader !== null, client)
-    else if (!request.commit || !['Pending', 'Success'].includes(answer.result)) return answer
+    if (resultCodes[answer.result] === 'More' && request.wait) await until(() => ticket.status().leader !== null, client)
+    else if (!request.commit || !['Pending', 'NotWritten', 'Success'].includes(answer.result)) return answer
     if (ticket.status().leader !== own) return { result: 'Overgrant' }
     if (!ticket.status().granted && !request.commit) return { result: 'Pending' }
     if (!ticket.status().granted) client.reply('Pend')
