@@ -789,10 +789,10 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
-  if (x.asked(223, state.electorate === null)) {
-    state.round = x.wrote(224, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:81:38'))
+  if (x.asked(227, state.electorate === null)) {
+    state.round = x.wrote(228, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:81:38'))
   }
-  state.electorate = x.wrote(225, now)
+  state.electorate = x.wrote(229, now)
   outwaitLongerLeases(
     x,
     max(
@@ -807,17 +807,17 @@ function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChang
   )
   recallPromise(x)
   endBlankWait(x)
-  if (x.asked(226, !mayOwn(x, self))) {
-    state.grantWaits = x.wrote(227, false)
+  if (x.asked(230, !mayOwn(x, self))) {
+    state.grantWaits = x.wrote(231, false)
   }
-  if (x.asked(228, state.grantWaits && mayStand(x, 'Admin'))) {
+  if (x.asked(232, state.grantWaits && mayStand(x, 'Admin'))) {
     elect(x, 'Admin')
   }
-  if (!x.asked(229, state.phase === 'Leader')) return x.refuse(229) // only the owner counts acknowledgements
-  state.takers = x.wrote(230, keepKeys(state.takers, now.candidates))
-  if (x.asked(231, now.version !== before2.version || !same(now.voters, before2.voters))) {
+  if (!x.asked(233, state.phase === 'Leader')) return x.refuse(233) // only the owner counts acknowledgements
+  state.takers = x.wrote(234, keepKeys(state.takers, now.candidates))
+  if (x.asked(235, now.version !== before2.version || !same(now.voters, before2.voters))) {
     sendHeartbeat(x)
-  } else if (x.asked(232, state.asked === 'OfHeartbeat')) {
+  } else if (x.asked(236, state.asked === 'OfHeartbeat')) {
     sendRequest(
       x,
       'OfHeartbeat',
@@ -833,45 +833,45 @@ function onCheckLease(x: TicketWork): void {
 
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(233, config.volatile || config.floating)) {
+  if (x.asked(237, config.volatile || config.floating)) {
     clearStoredState(x)
   }
-  if (!x.asked(234, !config.floating)) return x.refuse(234) // a floating member waits for the state in its cluster
-  if (x.asked(235, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(236, state.term)
+  if (!x.asked(238, !config.floating)) return x.refuse(238) // a floating member waits for the state in its cluster
+  if (x.asked(239, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(240, state.term)
   }
-  if (x.asked(237, tracksVacancy(x) && state.leader === self)) {
-    state.vacant = x.wrote(238, true)
+  if (x.asked(241, tracksVacancy(x) && state.leader === self)) {
+    state.vacant = x.wrote(242, true)
   }
-  state.promisedFor = x.wrote(239, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '248:37')))
-  if (x.asked(240, isBlank(x))) {
+  state.promisedFor = x.wrote(243, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '248:37')))
+  if (x.asked(244, isBlank(x))) {
     x.arm(restartWait, delay(state.promisedFor, '249:20'))
   }
-  if (x.asked(241, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(242, true)
+  if (x.asked(245, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(246, true)
   }
-  state.unverified = x.wrote(243, waitsForStop(x) && state.active && config.assisted)
-  if (x.asked(244, withholdsVoteWhileActive(x) && state.active)) {
+  state.unverified = x.wrote(247, waitsForStop(x) && state.active && config.assisted)
+  if (x.asked(248, withholdsVoteWhileActive(x) && state.active)) {
     x.arm(hold, delay(state.promisedFor, '252:48'))
   }
-  state.keepsGrant = x.wrote(245, strict(x) && state.granted && (state.holding || state.spokeBooth))
-  state.spokeBooth = x.wrote(246, !strict(x))
-  if (x.asked(247, state.granted && !revokesOldGrant(x))) {
+  state.keepsGrant = x.wrote(249, strict(x) && state.granted && (state.holding || state.spokeBooth))
+  state.spokeBooth = x.wrote(250, !strict(x))
+  if (x.asked(251, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(248, state.active)) {
+  } else if (x.asked(252, state.active)) {
     writeGrant(x, false)
   }
-  if (x.asked(249, waitsAfterRevoke(x) && state.revoked)) {
+  if (x.asked(253, waitsAfterRevoke(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
   const it = state.held
   if (it !== null) {
-    state.leader = x.wrote(250, it.site)
+    state.leader = x.wrote(254, it.site)
   } else {}
-  if (x.asked(251, state.leader !== null && state.leader !== self)) {
-    x.become(252, 'Follower')
-    if (x.asked(253, guardsPromisedTerm(x))) {
-      state.pledged = x.wrote(254, Math.max(state.term, state.lastOwned))
+  if (x.asked(255, state.leader !== null && state.leader !== self)) {
+    x.become(256, 'Follower')
+    if (x.asked(257, guardsPromisedTerm(x))) {
+      state.pledged = x.wrote(258, Math.max(state.term, state.lastOwned))
     }
     x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '263:7'))
   } else {
@@ -888,8 +888,8 @@ function onRestartWait(x: TicketWork): void {
 /** spec/ticket/floating.mu */
 function onPromiseStored(x: TicketWork, { promise: stored }: PromiseStored): void {
   const { state } = x
-  if (x.asked(255, same(stored, longPromise(x)))) {
-    state.storedPromise = x.wrote(256, stored)
+  if (x.asked(259, same(stored, longPromise(x)))) {
+    state.storedPromise = x.wrote(260, stored)
   }
 }
 
@@ -899,34 +899,34 @@ function onResume(
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse, promise: stored }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(257, config.floating && !state.resumed)) return x.refuse(257) // the member has its own state
-  state.resumed = x.wrote(258, true)
-  state.revoked = x.wrote(259, wasRevoked)
-  state.revoking = x.wrote(260, wasRevoking)
-  state.vacant = x.wrote(261, inUse && !state.revoked)
-  if (x.asked(262, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(263, last2)
+  if (!x.asked(261, config.floating && !state.resumed)) return x.refuse(261) // the member has its own state
+  state.resumed = x.wrote(262, true)
+  state.revoked = x.wrote(263, wasRevoked)
+  state.revoking = x.wrote(264, wasRevoking)
+  state.vacant = x.wrote(265, inUse && !state.revoked)
+  if (x.asked(266, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(267, last2)
   }
-  if (x.asked(264, state.revoked)) {
-    state.term = x.wrote(265, last2)
-    state.committed = x.wrote(266, last2)
+  if (x.asked(268, state.revoked)) {
+    state.term = x.wrote(269, last2)
+    state.committed = x.wrote(270, last2)
     x.arm(stopping, config.acquireAfter)
   }
   if (stored !== null) {
-    state.promisedFor = x.wrote(267, Math.max(state.promisedFor, stored.length))
-    if (x.asked(268, validFor === 0)) {
-      state.held = x.wrote(269, stored.held)
+    state.promisedFor = x.wrote(271, Math.max(state.promisedFor, stored.length))
+    if (x.asked(272, validFor === 0)) {
+      state.held = x.wrote(273, stored.held)
     }
   } else {}
-  state.storedPromise = x.wrote(270, stored)
-  state.active = x.wrote(271, true)
-  if (x.asked(272, state.principal)) {
+  state.storedPromise = x.wrote(274, stored)
+  state.active = x.wrote(275, true)
+  if (x.asked(276, state.principal)) {
     joinProtocol(x)
   }
-  if (x.asked(273, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(277, state.principal && validFor > 0 && !state.revoked)) {
     markComplete(x)
-    state.granted = x.wrote(274, true)
-    state.vacant = x.wrote(275, true)
+    state.granted = x.wrote(278, true)
+    state.vacant = x.wrote(279, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/floating.mu:44:7'))
     elect(x, 'Reacquire')
   } else {
@@ -941,31 +941,31 @@ function onCandidacyChanged(
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(276, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(280, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(277, newOffer)
-  state.value = x.wrote(278, bid)
-  state.willing = x.wrote(279, isWilling)
-  state.principal = x.wrote(280, actsForSite)
-  if (x.asked(281, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(281, newOffer)
+  state.value = x.wrote(282, bid)
+  state.willing = x.wrote(283, isWilling)
+  state.principal = x.wrote(284, actsForSite)
+  if (x.asked(285, isSilent(x) && !wasSilent)) {
     leaveProtocol(x)
-  } else if (x.asked(282, wasSilent && !isSilent(x))) {
+  } else if (x.asked(286, wasSilent && !isSilent(x))) {
     joinProtocol(x)
   }
-  if (x.asked(283, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(287, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // this site has no reason to start an election
   if (!x.asked(
-    284,
+    288,
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
-  )) return x.refuse(284)
-  state.vacant = x.wrote(285, true)
-  if (x.asked(286, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
+  )) return x.refuse(288)
+  state.vacant = x.wrote(289, true)
+  if (x.asked(290, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
     x.arm(retryTimeout, config.timeout)
   }
-  if (x.asked(287, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
+  if (x.asked(291, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
@@ -973,7 +973,7 @@ function onCandidacyChanged(
 /** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(288, state.leader === null && !has(state.armed, retryTimeout))) {
+  if (x.asked(292, state.leader === null && !has(state.armed, retryTimeout))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
@@ -982,15 +982,15 @@ function onAbstain(x: TicketWork): void {
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
-  if (!x.asked(289, state.retry < config.retries)) return x.refuse(289)
-  state.retry = x.wrote(290, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
+  if (!x.asked(293, state.retry < config.retries)) return x.refuse(293)
+  state.retry = x.wrote(294, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
   announceRelease(x)
 }
 
 /** spec/ticket/handover.mu */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
-  if (!x.asked(291, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(291)
+  if (!x.asked(295, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(295)
   release(x)
 }
 
@@ -998,28 +998,28 @@ function onSiteUnavailable(x: TicketWork): void {
 function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(292, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(292)
-  if (!x.asked(293, !isSilent(x))) return x.refuse(293) // another partition may act for this site
+  if (!x.asked(296, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(296)
+  if (!x.asked(297, !isSilent(x))) return x.refuse(297) // another partition may act for this site
   const unowned = ordersByLastOwned(x) && state.leader === null && theirs >= state.lastOwned
   // the sender is not the owner
-  if (!x.asked(294, state.revoked || state.leader === peer || unowned)) return x.refuse(294)
+  if (!x.asked(298, state.revoked || state.leader === peer || unowned)) return x.refuse(298)
   // the ticket was granted again after that revoke
   if (!x.asked(
-    295,
+    299,
     state.revoked || !guardsPromisedTerm(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(295)
-  if (x.asked(296, !state.revoked)) {
+  )) return x.refuse(299)
+  if (x.asked(300, !state.revoked)) {
     markRevoked(x, theirs)
-    if (x.asked(297, waitsAfterRevoke(x) && !drained)) {
+    if (x.asked(301, waitsAfterRevoke(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(298, state.revoking)) {
+    if (x.asked(302, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(299, ordersByLastOwned(x))) {
+  if (x.asked(303, ordersByLastOwned(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(300, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(304, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
@@ -1031,36 +1031,36 @@ function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke,
  */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
-  state.grantWaits = x.wrote(301, false)
+  state.grantWaits = x.wrote(305, false)
   const owner = state.leader
   matched: {
     {
-      if (x.asked(302, isSilent(x))) {
+      if (x.asked(306, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(303, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(307, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(304, !isSite(x))) {
+      if (x.asked(308, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: sites(x), term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(305, owner !== self)) {
+      if (x.asked(309, owner !== self)) {
         forwardToOwner(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(306, state.revoking)) {
+      if (x.asked(310, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1078,13 +1078,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(307, owner !== self)) {
+      if (x.asked(311, owner !== self)) {
         forwardToOwner(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(308, mayRelease(x))) {
+      if (x.asked(312, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1097,16 +1097,16 @@ function onReleaseTicket(x: TicketWork): void {
 /** The sender repeats the command until it has completed. (spec/ticket/handover.mu) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (x.asked(309, command === 'ToEndHold' && !isSilent(x))) {
+  if (x.asked(313, command === 'ToEndHold' && !isSilent(x))) {
     answerSiteOff(x, theirs, peer)
     return
   }
-  if (!x.asked(310, isSite(x) && !isSilent(x))) return x.refuse(310) // this member cannot own the ticket
+  if (!x.asked(314, isSite(x) && !isSilent(x))) return x.refuse(314) // this member cannot own the ticket
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(311, ours && command === 'ToRevoke')) {
+  if (x.asked(315, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(312, ours && mayRelease(x))) {
+  } else if (x.asked(316, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1121,9 +1121,9 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(313, true)
+  state.leaving = x.wrote(317, true)
   if (x.asked(
-    314,
+    318,
     handsOverOnShutdown(x) && !config.floating && state.leader === self && !(isHeld(x) && state.granted),
   )) {
     drain(x)
@@ -1136,9 +1136,9 @@ function onShutDown(x: TicketWork): void {
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(315, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(315)
+  if (!x.asked(319, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(319)
   if (status === 'AllStopped') {
-    state.active = x.wrote(316, false)
+    state.active = x.wrote(320, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -1146,8 +1146,8 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(317, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(318, false)
+  if (x.asked(321, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(322, false)
   }
   handOver(x)
 }
@@ -1155,16 +1155,16 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
 /** spec/ticket/site-grant.mu */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(319, false)
+  state.active = x.wrote(323, false)
   handOver(x)
 }
 
 /** spec/ticket/site-grant.mu */
 function onHold(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(320, mayLinger(x))) {
+  if (x.asked(324, mayLinger(x))) {
     x.arm(hold, config.timeout)
-  } else if (x.asked(321, state.phase !== 'Leader')) {
+  } else if (x.asked(325, state.phase !== 'Leader')) {
     exit(x)
   }
 }
@@ -1175,19 +1175,19 @@ function onHold(x: TicketWork): void {
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(322, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(323, self)
-    state.term = x.wrote(324, Math.max(state.term, theirs))
-    state.committed = x.wrote(325, state.term)
-    state.lastOwned = x.wrote(326, Math.max(state.lastOwned, theirs))
+  if (x.asked(326, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(327, self)
+    state.term = x.wrote(328, Math.max(state.term, theirs))
+    state.committed = x.wrote(329, state.term)
+    state.lastOwned = x.wrote(330, Math.max(state.lastOwned, theirs))
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(327, state.phase !== 'Leader')) return x.refuse(327) // the next renewal replaces the grant
-  state.active = x.wrote(328, true)
-  if (x.asked(329, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(331, state.phase !== 'Leader')) return x.refuse(331) // the next renewal replaces the grant
+  state.active = x.wrote(332, true)
+  if (x.asked(333, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     writeGrant(x, false)
   } else {
-    state.granted = x.wrote(330, true)
+    state.granted = x.wrote(334, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:68:7'))
   }
 }
@@ -1198,15 +1198,15 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
  */
 function onHandGrantFound(x: TicketWork): void {
   const { config, self, state } = x
-  state.active = x.wrote(331, true)
+  state.active = x.wrote(335, true)
   if (x.asked(
-    332,
+    336,
     keepsHandGrant(x) &&
       (state.leader ?? self) === self &&
       !(state.revoked || state.revoking || state.leaving || isSilent(x)),
   )) {
-    state.granted = x.wrote(333, true)
-    state.vacant = x.wrote(334, true)
+    state.granted = x.wrote(337, true)
+    state.vacant = x.wrote(338, true)
     x.arm(inherited, config.expire)
     x.arm(
       hold,
@@ -1215,7 +1215,7 @@ function onHandGrantFound(x: TicketWork): void {
         'spec/ticket/site-grant.mu:79:7',
       ),
     )
-    if (x.asked(335, state.phase === 'Init' || state.phase === 'Follower')) {
+    if (x.asked(339, state.phase === 'Init' || state.phase === 'Follower')) {
       elect(x, 'Reacquire')
     }
   } else {
@@ -1231,7 +1231,7 @@ function onInherited(x: TicketWork): void {
 /** spec/ticket/status-exchange.mu */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(336, !isSilent(x))) return x.refuse(336) // another partition may act for this site
+  if (!x.asked(340, !isSilent(x))) return x.refuse(340) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -1247,7 +1247,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
     peer,
   )
   if (x.asked(
-    337,
+    341,
     pollsOffers(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1265,36 +1265,36 @@ function onMyIndex(
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(338, !isSilent(x))) return x.refuse(338) // another partition may act for this site
-  if (x.asked(339, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (!x.asked(342, !isSilent(x))) return x.refuse(342) // another partition may act for this site
+  if (x.asked(343, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
   if (x.asked(
-    340,
+    344,
     tracksVacancy(x) && (isVacant || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(341, true)
+    state.vacant = x.wrote(345, true)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(342, validFor > 0 && !isOver(x, theirs))) return x.refuse(342) // the peer knows of no current owner
-  if (!x.asked(343, !has(state.armed, expires))) return x.refuse(343) // this member already knows of a lease
+  if (!x.asked(346, validFor > 0 && !isOver(x, theirs))) return x.refuse(346) // the peer knows of no current owner
+  if (!x.asked(347, !has(state.armed, expires))) return x.refuse(347) // this member already knows of a lease
   matched: {
     if (owner === null) {
       x.ignore('the ticket has no owner')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(344, owner === self)) {
+      if (x.asked(348, owner === self)) {
         x.ignore('the lease is that of an earlier incarnation of this member')
         break matched
       }
     }
     if (owner !== null) {
       follow(x, owner, theirs, Math.min(config.expire, inOwnUnit(x, validFor, peer)), peer)
-      if (x.asked(345, state.electorate !== null)) {
+      if (x.asked(349, state.electorate !== null)) {
         recallPromise(x)
       }
       break matched
@@ -1310,7 +1310,7 @@ function onMyIndex(
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // the ticket is known to be in use, or this member does not act for its site
-  if (!x.asked(346, isIdle(x) && !isSilent(x))) return x.refuse(346)
+  if (!x.asked(350, isIdle(x) && !isSilent(x))) return x.refuse(350)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(
     inquiry,
@@ -1329,7 +1329,7 @@ function onExpiresInFollower(x: TicketWork): void {
       it.site,
     )
   } else {
-    if (x.asked(347, promiseCoversStop(x) || config.likeBoothd && config.acquireAfter === 0)) {
+    if (x.asked(351, promiseCoversStop(x) || config.likeBoothd && config.acquireAfter === 0)) {
       loseOwner(x, 'TicketLost')
     } else {
       x.arm(
@@ -1356,7 +1356,7 @@ function onExpiresInLeader(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(348, config.assisted)) {
+  if (x.asked(352, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   sendHeartbeat(x)
@@ -1365,7 +1365,7 @@ function onRenew(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onClockStepped(x: TicketWork): void {
   const { state } = x
-  state.stepped = x.wrote(349, true)
+  state.stepped = x.wrote(353, true)
   sendHeartbeat(x)
 }
 
@@ -1377,64 +1377,64 @@ function onAck(
 ): void {
   const { self, state } = x
   if (x.asked(
-    350,
+    354,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
-    if (x.asked(351, holds && state.asksForHold)) {
+    if (x.asked(355, holds && state.asksForHold)) {
       noteHolder(x, peer)
     }
     recordOffer(x, rival, peer)
   }
   // no such acknowledgement is awaited
   if (!x.asked(
-    352,
+    356,
     state.asked === request &&
       (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(352)
+  )) return x.refuse(356)
   // the acknowledgement is for another heartbeat
-  if (!x.asked(353, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(353)
-  if (!x.asked(354, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(354) // this site is being retired
+  if (!x.asked(357, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(357)
+  if (!x.asked(358, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(358) // this site is being retired
   // the lease is over
   if (!x.asked(
-    355,
+    359,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
       x.left('spec/ticket/lease.mu:126:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:126:97', expires) > 0,
-  )) return x.refuse(355)
-  state.acked = x.wrote(356, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(357, blank && discountsBlankMembers(x) && !state.confirmed)) {
-    state.blanks = x.wrote(358, union(state.blanks, setOf<NodeId>([peer])))
+  )) return x.refuse(359)
+  state.acked = x.wrote(360, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(361, blank && discountsBlankMembers(x) && !state.confirmed)) {
+    state.blanks = x.wrote(362, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(359, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(360, subset(sites(x), state.acked))) {
+  state.unanswered = x.wrote(363, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(364, subset(sites(x), state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(361, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(365, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      362,
+      366,
       isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(sites(x), state.acked),
     )
-    if (x.asked(363, !isSoleOwner(x))) {
-      if (x.asked(364, has(state.armed, commit))) {
+    if (x.asked(367, !isSoleOwner(x))) {
+      if (x.asked(368, has(state.armed, commit))) {
         x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
       }
-    } else if (x.asked(365, wereBoundTogether(x))) {
+    } else if (x.asked(369, wereBoundTogether(x))) {
       confirm(x)
     } else {
-      state.ackedBefore = x.wrote(366, union(state.ackedBefore, state.acked))
+      state.ackedBefore = x.wrote(370, union(state.ackedBefore, state.acked))
       sendHeartbeat(x)
     }
-  } else if (x.asked(367, request === 'OfUpdate' && guardsUpdates(x))) {
-    if (x.asked(368, isMajority(x, state.acked) && has(state.armed, pendingLease))) {
+  } else if (x.asked(371, request === 'OfUpdate' && guardsUpdates(x))) {
+    if (x.asked(372, isMajority(x, state.acked) && has(state.armed, pendingLease))) {
       extendLease(x)
     }
-  } else if (x.asked(369, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(373, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(370, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(374, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(371, subset(members(x), state.acked))) {
-    state.asked = x.wrote(372, null)
+  if (x.asked(375, subset(members(x), state.acked))) {
+    state.asked = x.wrote(376, null)
     x.cancel(retryTimeout)
   }
 }
@@ -1456,23 +1456,23 @@ function onHeartbeat(
   peer: NodeId,
 ): void {
   const { state } = x
-  if (!x.asked(373, !isSilent(x))) return x.refuse(373) // another partition may act for this site
+  if (!x.asked(377, !isSilent(x))) return x.refuse(377) // another partition may act for this site
   // the sender may count another majority
-  if (!x.asked(374, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(374)
+  if (!x.asked(378, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(378)
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(375, isOver(x, theirs))) {
-    if (x.asked(376, catchesUpOnTerm(x))) {
+  if (x.asked(379, isOver(x, theirs))) {
+    if (x.asked(380, catchesUpOnTerm(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(377, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(381, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
     if (x.asked(
-      378,
+      382,
       state.phase === 'Leader' && yieldsToMajority(x) && theirs > state.term && state.asked !== 'OfHeartbeat',
     )) {
       sendHeartbeat(x)
     }
-  } else if (x.asked(379, other && theirs < state.term)) {
+  } else if (x.asked(383, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     promise(x, peer, theirs, leaseOf(x, peer, validFor))
@@ -1484,9 +1484,9 @@ function onHeartbeat(
 /** spec/ticket/lease.mu */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(380, !isSilent(x))) return x.refuse(380) // another partition may act for this site
-  if (!x.asked(381, !isOver(x, theirs))) return x.refuse(381) // the term of the update is over
-  if (x.asked(382, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(384, !isSilent(x))) return x.refuse(384) // another partition may act for this site
+  if (!x.asked(385, !isOver(x, theirs))) return x.refuse(385) // the term of the update is over
+  if (x.asked(386, state.leader !== null && state.leader !== peer)) {
     endHoldBefore(x, theirs)
     reject(x, 'TermStillValid', peer)
   } else {
@@ -1505,12 +1505,12 @@ function onSiteMeasured(x: TicketWork, { need: now, epoch, isIdle: isIdle2 }: Si
   const { state } = x
   const before2 = need(x)
   const isFirst = state.measured === null
-  state.measured = x.wrote(383, isIdle2 ? now : alter(now, { time: Math.max(now.time, (state.measured ?? now).time) }))
+  state.measured = x.wrote(387, isIdle2 ? now : alter(now, { time: Math.max(now.time, (state.measured ?? now).time) }))
   const it = state.allowed
   matched: {
     if (it !== null) {
-      if (x.asked(384, epoch > it.epoch)) {
-        state.allowed = x.wrote(385, null)
+      if (x.asked(388, epoch > it.epoch)) {
+        state.allowed = x.wrote(389, null)
         break matched
       }
     }
@@ -1518,12 +1518,12 @@ function onSiteMeasured(x: TicketWork, { need: now, epoch, isIdle: isIdle2 }: Si
       break matched
     }
   }
-  if (!x.asked(386, isFirst || !same(need(x), before2))) return x.refuse(386) // nothing has changed
+  if (!x.asked(390, isFirst || !same(need(x), before2))) return x.refuse(390) // nothing has changed
   announceNeed(x, before2)
-  if (!x.asked(387, isFirst)) return x.refuse(387) // no election has waited for this
-  if (x.asked(388, state.grantWaits)) {
+  if (!x.asked(391, isFirst)) return x.refuse(391) // no election has waited for this
+  if (x.asked(392, state.grantWaits)) {
     elect(x, 'Admin')
-  } else if (x.asked(389, state.granted && state.phase !== 'Leader' && state.phase !== 'Candidate')) {
+  } else if (x.asked(393, state.granted && state.phase !== 'Leader' && state.phase !== 'Candidate')) {
     elect(x, 'Reacquire')
   }
 }
@@ -1532,7 +1532,7 @@ function onSiteMeasured(x: TicketWork, { need: now, epoch, isIdle: isIdle2 }: Si
 function onAskConsent(x: TicketWork, { need: next, epoch }: AskConsent): void {
   const { config, state } = x
   const before2 = need(x)
-  state.requested = x.wrote(390, joined(state.requested, Consent$({ need: next, epoch })))
+  state.requested = x.wrote(394, joined(state.requested, Consent$({ need: next, epoch })))
   x.arm(
     consent,
     delay(
@@ -1555,11 +1555,11 @@ function onAskConsent(x: TicketWork, { need: next, epoch }: AskConsent): void {
 /** spec/ticket/stop-time.mu */
 function onConsent(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(391, state.requested !== null)) return x.refuse(391) // no change waits
+  if (!x.asked(395, state.requested !== null)) return x.refuse(395) // no change waits
   const it = state.requested
   if (it !== null) {
     const before2 = need(x)
-    state.requested = x.wrote(392, null)
+    state.requested = x.wrote(396, null)
     x.emit(ConsentAnswered$({ kind: 'ConsentAnswered', need: it.need, isGiven: false }))
     announceNeed(x, before2)
   } else {}
@@ -1576,16 +1576,16 @@ function onRejectedInInitOrFollower(
 ): void {
   const { self, state } = x
   // this member has no request outstanding
-  if (!x.asked(393, owner === self && validFor === 0 && state.measured !== null)) return x.refuse(393)
-  if (!x.asked(394, !state.active && !isSilent(x))) return x.refuse(394) // the hold is still needed
-  state.lastOwned = x.wrote(395, Math.max(state.lastOwned, theirs))
+  if (!x.asked(397, owner === self && validFor === 0 && state.measured !== null)) return x.refuse(397)
+  if (!x.asked(398, !state.active && !isSilent(x))) return x.refuse(398) // the hold is still needed
+  state.lastOwned = x.wrote(399, Math.max(state.lastOwned, theirs))
   x.send(Forward$({ kind: 'Forward', command: 'ToEndHold', term: theirs }), peer)
 }
 
 /** spec/ticket/hold.mu */
 function onConfirmSiteOff(x: TicketWork): void {
   const { self, state } = x
-  if (x.asked(396, state.leader === self)) {
+  if (x.asked(400, state.leader === self)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     endHoldBefore(x, int(knownTerm(x) + 1, 'spec/ticket/hold.mu:72:21'))
@@ -1609,36 +1609,34 @@ function onDelay(x: TicketWork): void {
  * lease expire, as if it had stayed down. (spec/ticket/election.mu)
  */
 function onEligibilityChecked(x: TicketWork, { obstacle, available }: EligibilityChecked): void {
-  const { config, self, state } = x
-  if (!x.asked(397, state.consulting)) return x.refuse(397) // it is decided
-  state.consulting = x.wrote(398, false)
+  const { config, state } = x
+  if (!x.asked(401, state.consulting)) return x.refuse(401) // it is decided
+  state.consulting = x.wrote(402, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(399, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(403, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(400, state.reason === 'Admin')) {
+      if (x.asked(404, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(401, false)
+        state.forced = x.wrote(405, false)
         x.cancel(commit)
-        state.reason = x.wrote(402, 'TicketLost')
+        state.reason = x.wrote(406, 'TicketLost')
       }
-      if (x.asked(403, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(404, null)
-      }
-      if (x.asked(405, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      disown(x)
+      if (x.asked(407, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(retryTimeout, config.timeout)
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:42:5')
+    unmatched('spec/ticket/election.mu:46:5')
   }
 }
 
@@ -1649,17 +1647,17 @@ function onRequestVote(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(406, !isSilent(x))) return x.refuse(406) // another partition may act for this site
-  if (!x.asked(407, mayOwn(x, peer))) return x.refuse(407) // the sender is not a site of the registry
+  if (!x.asked(408, !isSilent(x))) return x.refuse(408) // another partition may act for this site
+  if (!x.asked(409, mayOwn(x, peer))) return x.refuse(409) // the sender is not a site of the registry
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !honoursRunningLease(x)
-  if (x.asked(408, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(410, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || ordersByLastOwned(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(409, state.revoked && outdated)) {
+  if (x.asked(411, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1670,14 +1668,14 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(410, owned && !givenAway)) {
+  } else if (x.asked(412, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
   } else if (x.asked(
-    411,
+    413,
     theirs < knownTerm(x) || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
   )) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(412, !has(state.armed, hold))) {
+  } else if (x.asked(414, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
@@ -1690,22 +1688,22 @@ function onVoteForInCandidate(
 ): void {
   const { config, self, state } = x
   // the vote is not for this election
-  if (!x.asked(413, choice !== null && theirs === state.term)) return x.refuse(413)
-  if (!x.asked(414, countsVote(x, peer, incarnation))) return x.refuse(414) // the voter may have another file
-  state.votes = x.wrote(415, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(415, choice !== null && theirs === state.term)) return x.refuse(415)
+  if (!x.asked(416, countsVote(x, peer, incarnation))) return x.refuse(416) // the voter may have another file
+  state.votes = x.wrote(417, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x) && mayOwn(x, peer)
-  if (x.asked(416, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(417, int(state.deferred + 1, 'spec/ticket/election.mu:156:19'))
-    state.votedFor = x.wrote(418, null)
-    state.committed = x.wrote(419, state.term)
-    x.become(420, 'Follower')
+  if (x.asked(418, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(419, int(state.deferred + 1, 'spec/ticket/election.mu:164:19'))
+    state.votedFor = x.wrote(420, null)
+    state.committed = x.wrote(421, state.term)
+    x.become(422, 'Follower')
     x.arm(
       retryTimeout,
-      delay(int(3 * config.timeout, 'spec/ticket/election.mu:160:28'), 'spec/ticket/election.mu:160:7'),
+      delay(int(3 * config.timeout, 'spec/ticket/election.mu:168:28'), 'spec/ticket/election.mu:168:7'),
     )
   } else if (x.asked(
-    421,
-    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:161:48') > size(members(x)),
+    423,
+    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:169:48') > size(members(x)),
   )) {
     win(x)
   }
@@ -1719,12 +1717,12 @@ function onVoteForInFollower(
 ): void {
   const { state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(422, isLatest(x, peer, incarnation))) return x.refuse(422)
+  if (!x.asked(424, isLatest(x, peer, incarnation))) return x.refuse(424)
   // the election is over
   if (!x.asked(
-    423,
+    425,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(423)
+  )) return x.refuse(425)
   loseOwner(x, 'StepDown')
 }
 
@@ -1737,34 +1735,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(424, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(426, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(425, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(427, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(426, owner === self)) {
+      if (x.asked(428, owner === self)) {
         // the peer names this site as the owner
-        if (!x.asked(427, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(427)
+        if (!x.asked(429, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(429)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(428, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(430, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(429, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(431, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('the peer has missed the revoke')
         break matched
       }
@@ -1780,27 +1778,27 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(430, result === 'YouOutdated')) {
-        x.become(431, 'Init')
+      if (x.asked(432, result === 'YouOutdated')) {
+        x.become(433, 'Init')
         resetForOwner(x, null)
-        state.revoked = x.wrote(432, true)
+        state.revoked = x.wrote(434, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(433, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(435, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(434, state.granted)) {
+        if (x.asked(436, state.granted)) {
           writeGrant(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(435, 'Follower')
-        state.votedFor = x.wrote(436, null)
+        x.become(437, 'Follower')
+        state.votedFor = x.wrote(438, null)
         x.cancel(retryTimeout)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:222:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:230:9', 0))
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:184:5')
+    unmatched('spec/ticket/election.mu:192:5')
   }
 }
 
@@ -1814,53 +1812,53 @@ function onRejectedInLeader(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (x.asked(437, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
-    if (x.asked(438, theirs > state.term)) {
+  if (x.asked(439, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
+    if (x.asked(440, theirs > state.term)) {
       noteSuccessor(x, peer)
     }
     return
   }
   // the rejection answers an earlier request
   if (!x.asked(
-    439,
+    441,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(439)
-  if (!x.asked(440, x.left('spec/ticket/election.mu:236:10', expires) > 0)) return x.refuse(440) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:237:12'))
-  state.lastOwned = x.wrote(441, state.term)
+  )) return x.refuse(441)
+  if (!x.asked(442, x.left('spec/ticket/election.mu:244:10', expires) > 0)) return x.refuse(442) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:245:12'))
+  state.lastOwned = x.wrote(443, state.term)
   sendHeartbeat(x)
 }
 
 /** spec/ticket/election.mu */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(442, !isSite(x))) {
+  if (x.asked(444, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(443, isSilent(x))) {
+  } else if (x.asked(445, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(444, isContradicted(x) && !state.granted && (state.leader ?? self) === self)) {
+  } else if (x.asked(446, isContradicted(x) && !state.granted && (state.leader ?? self) === self)) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
-  } else if (x.asked(445, immediate && isGrantPending(x))) {
+  } else if (x.asked(447, immediate && isGrantPending(x))) {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
     endWaits(x)
-    if (x.asked(446, state.confirmed)) {
+    if (x.asked(448, state.confirmed)) {
       commitTicket(x)
     } else {
       sendHeartbeat(x)
     }
-  } else if (x.asked(447, state.leader !== null || state.revoking)) {
+  } else if (x.asked(449, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(448, !mayOwn(x, self))) {
+  } else if (x.asked(450, !mayOwn(x, self))) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    if (x.asked(449, immediate)) {
+    if (x.asked(451, immediate)) {
       endWaits(x)
     } else {
-      state.forced = x.wrote(450, false)
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '202:18'), 'spec/ticket/election.mu:283:9'))
+      state.forced = x.wrote(452, false)
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '202:18'), 'spec/ticket/election.mu:291:9'))
     }
-    if (x.asked(451, state.phase !== 'Candidate')) {
+    if (x.asked(453, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
@@ -1868,28 +1866,28 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
 
 function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(452, int(2 * mine(x), '337:8') > size(members(x)))) {
+  if (x.asked(454, int(2 * mine(x), '337:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
-      453,
+      455,
       int(2 * mine(x), '341:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
-      state.committed = x.wrote(454, state.term)
+      state.committed = x.wrote(456, state.term)
     }
-    x.become(455, 'Follower')
-    state.votedFor = x.wrote(456, null)
+    x.become(457, 'Follower')
+    state.votedFor = x.wrote(458, null)
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '346:7', 0))
   }
 }
 
 function onRetryTimeoutInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(457, state.leader === self)) {
+  if (x.asked(459, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(458, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(460, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(459, config.floating && state.committed < 0)) {
+  } else if (x.asked(461, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(retryTimeout, config.renewalFreq)
   } else {
@@ -2690,14 +2688,26 @@ function elect(x: TicketWork, why: Reason): void {
     if (x.asked(175, why === 'Admin' && isMeasured(x))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
+    if (x.asked(176, why === 'Reacquire' && !isMeasured(x))) {
+      state.reason = x.wrote(177, why)
+      disown(x)
+    }
     x.arm(retryTimeout, config.timeout)
-  } else if (x.asked(176, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
-    if (!x.asked(177, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(178, why)
-    state.consulting = x.wrote(179, true)
+  } else if (x.asked(178, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
+    if (!x.asked(179, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(180, why)
+    state.consulting = x.wrote(181, true)
     x.emit(CheckEligibility$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
+  }
+}
+
+/** spec/ticket/election.mu */
+function disown(x: TicketWork): void {
+  const { self, state } = x
+  if (x.asked(182, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
+    state.leader = x.wrote(183, null)
   }
 }
 
@@ -2707,23 +2717,23 @@ function elect(x: TicketWork, why: Reason): void {
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(180, false)
-  if (x.asked(181, state.committed >= state.term)) {
-    state.term = x.wrote(182, int(state.term + 1, 'spec/ticket/election.mu:61:36'))
+  state.consulting = x.wrote(184, false)
+  if (x.asked(185, state.committed >= state.term)) {
+    state.term = x.wrote(186, int(state.term + 1, 'spec/ticket/election.mu:69:36'))
   }
   state.term = x.wrote(
-    183,
+    187,
     Math.max(
       state.term,
-      int(state.spent + 1, 'spec/ticket/election.mu:62:23'),
-      int(state.lastOwned + 1, 'spec/ticket/election.mu:62:38'),
+      int(state.spent + 1, 'spec/ticket/election.mu:70:23'),
+      int(state.lastOwned + 1, 'spec/ticket/election.mu:70:38'),
     ),
   )
-  x.become(184, 'Candidate')
-  state.leader = x.wrote(185, null)
-  state.votedFor = x.wrote(186, self)
-  state.votes = x.wrote(187, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(188, why)
+  x.become(188, 'Candidate')
+  state.leader = x.wrote(189, null)
+  state.votedFor = x.wrote(190, self)
+  state.votes = x.wrote(191, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(192, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -2744,9 +2754,9 @@ function campaign(x: TicketWork, why: Reason): void {
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(189, Math.max(state.term, theirs))
-  if (x.asked(190, skipsContestedTerms(x))) {
-    state.committed = x.wrote(191, state.term)
+  state.term = x.wrote(193, Math.max(state.term, theirs))
+  if (x.asked(194, skipsContestedTerms(x))) {
+    state.committed = x.wrote(195, state.term)
   }
 }
 
@@ -2759,7 +2769,7 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: knownTerm(x),
-      validFor: x.left('spec/ticket/election.mu:111:77', expires),
+      validFor: x.left('spec/ticket/election.mu:119:77', expires),
     }),
     peer,
   )
@@ -2768,8 +2778,8 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
 /** spec/ticket/election.mu */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(192, state.term)
-  state.spentOn = x.wrote(193, choice)
+  state.spent = x.wrote(196, state.term)
+  state.spentOn = x.wrote(197, choice)
 }
 
 /**
@@ -2779,16 +2789,16 @@ function recordVote(x: TicketWork, choice: NodeId): void {
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, state } = x
   const newer = theirs > state.term
-  if (x.asked(194, newer)) {
-    state.term = x.wrote(195, theirs)
-    state.votedFor = x.wrote(196, null)
+  if (x.asked(198, newer)) {
+    state.term = x.wrote(199, theirs)
+    state.votedFor = x.wrote(200, null)
   }
-  state.votedFor = x.wrote(197, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(198, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(201, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(202, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
     recordVote(x, peer)
   }
-  if (x.asked(199, !has(state.armed, expires))) {
-    state.leader = x.wrote(200, null)
+  if (x.asked(203, !has(state.armed, expires))) {
+    state.leader = x.wrote(204, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2804,11 +2814,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // this member has no election of its own to postpone
-  if (!x.asked(201, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(202, !has(state.armed, expires))) return // the owner is reacquiring the ticket
-  x.become(203, 'Follower')
+  if (!x.asked(205, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(206, !has(state.armed, expires))) return // the owner is reacquiring the ticket
+  x.become(207, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(204, isSite(x))) {
+  if (x.asked(208, isSite(x))) {
     x.arm(retryTimeout, config.timeout)
   }
 }
@@ -2817,24 +2827,24 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:245:17', commit)
+  const waits = x.left('spec/ticket/election.mu:253:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(205, votesOncePerTerm(x))) {
+  if (x.asked(209, votesOncePerTerm(x))) {
     recordVote(x, self)
   }
-  x.become(206, 'Leader')
+  x.become(210, 'Leader')
   resetForOwner(x, self)
-  state.forced = x.wrote(207, vouched)
-  state.revoked = x.wrote(208, false)
-  state.committed = x.wrote(209, state.term)
-  state.lastOwned = x.wrote(210, state.term)
-  if (x.asked(211, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:255:19'))
+  state.forced = x.wrote(211, vouched)
+  state.revoked = x.wrote(212, false)
+  state.committed = x.wrote(213, state.term)
+  state.lastOwned = x.wrote(214, state.term)
+  if (x.asked(215, !safe)) {
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:263:19'))
   }
   x.arm(
     expires,
@@ -2843,14 +2853,14 @@ function win(x: TicketWork): void {
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:257:28'),
+                int(2 * config.expire, 'spec/ticket/election.mu:265:28'),
                 config.drift,
-                'spec/ticket/election.mu:257:28',
+                'spec/ticket/election.mu:265:28',
               ),
-            'spec/ticket/election.mu:257:12',
+            'spec/ticket/election.mu:265:12',
           )
         : config.expire,
-      'spec/ticket/election.mu:256:5',
+      'spec/ticket/election.mu:264:5',
     ),
   )
   sendHeartbeat(x)
@@ -2859,7 +2869,7 @@ function win(x: TicketWork): void {
 /** An operator asserts that no other site owns the ticket. (spec/ticket/election.mu) */
 function endWaits(x: TicketWork): void {
   const { state } = x
-  state.forced = x.wrote(212, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
+  state.forced = x.wrote(216, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
   x.cancel(commit)
   x.cancel(stopping)
 }
@@ -2867,10 +2877,10 @@ function endWaits(x: TicketWork): void {
 /** Begins to collect acknowledgements for a request. */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(213, request)
-  state.acked = x.wrote(214, setOf<NodeId>([self]))
-  state.blanks = x.wrote(215, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(216, 0)
+  state.asked = x.wrote(217, request)
+  state.acked = x.wrote(218, setOf<NodeId>([self]))
+  state.blanks = x.wrote(219, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(220, 0)
   x.arm(retryTimeout, config.timeout)
 }
 
@@ -2915,21 +2925,21 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
 
 function retransmit(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(217, state.asked !== null)) return // no request is outstanding
+  if (!x.asked(221, state.asked !== null)) return // no request is outstanding
   const request = state.asked
   if (request !== null) {
-    if (x.asked(218, state.retry < config.retries)) {
-      state.retry = x.wrote(219, int(state.retry + 1, '399:16'))
+    if (x.asked(222, state.retry < config.retries)) {
+      state.retry = x.wrote(223, int(state.retry + 1, '399:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(retryTimeout, config.timeout)
     } else {
-      state.asked = x.wrote(220, null)
+      state.asked = x.wrote(224, null)
       if (x.asked(
-        221,
+        225,
         request === 'OfHeartbeat' || guardsUpdates(x) && has(state.armed, pendingLease) && state.phase === 'Leader',
       )) {
         sendHeartbeat(x)
-      } else if (x.asked(222, request === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(226, request === 'OfRevoke' && state.revoking)) {
         x.arm(retryTimeout, config.timeout)
       }
     }
@@ -3816,290 +3826,292 @@ const sitesOfTicket: readonly Site[] = [
   /* 173 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 19, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and waits', field: 'grantWaits' },
   /* 174 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 8, text: 'waits' },
   /* 175 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 21, column: 10, text: 'why == Admin and isMeasured()' },
-  /* 176 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 23, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
-  /* 177 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 24, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 178 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'reason := why', field: 'reason' },
-  /* 179 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 26, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 180 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 181 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 61, column: 8, text: 'committed >= term' },
-  /* 182 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 183 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
-  /* 184 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 185 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'leader := None', field: 'leader' },
-  /* 186 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 187 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 188 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 67, column: 5, text: 'reason := why', field: 'reason' },
-  /* 189 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 190 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 77, column: 8, text: 'skipsContestedTerms()' },
-  /* 191 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 77, column: 32, text: 'committed := term', field: 'committed' },
-  /* 192 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedTerm := term', field: 'spent' },
-  /* 193 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 116, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
-  /* 194 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 122, column: 8, text: 'newer' },
-  /* 195 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'term := theirs', field: 'term' },
-  /* 196 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 124, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 197 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 126, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 198 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
-  /* 199 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 128, column: 8, text: 'not armed(expires)' },
-  /* 200 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 129, column: 7, text: 'leader := None', field: 'leader' },
-  /* 201 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
-  /* 202 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 143, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
-  /* 203 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 144, column: 5, text: 'become Follower', field: 'phase' },
-  /* 204 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 146, column: 8, text: 'isSite()' },
-  /* 205 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 248, column: 8, text: 'votesOncePerTerm()' },
-  /* 206 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 249, column: 5, text: 'become Leader', field: 'phase' },
-  /* 207 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 251, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 208 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 252, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 209 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 253, column: 5, text: 'committed := term', field: 'committed' },
-  /* 210 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 254, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 211 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 255, column: 8, text: 'not safe' },
-  /* 212 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 294, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
-  /* 213 */ { kind: 'assign', file, line: 352, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 214 */ { kind: 'assign', file, line: 353, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 215 */ { kind: 'assign', file, line: 354, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 216 */ { kind: 'assign', file, line: 355, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 217 */ { kind: 'when', file, line: 397, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 218 */ { kind: 'if', file, line: 398, column: 8, text: 'retry < config.retries' },
-  /* 219 */ { kind: 'assign', file, line: 399, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 220 */ { kind: 'assign', file, line: 403, column: 7, text: 'asked := None', field: 'asked' },
-  /* 221 */ { kind: 'if', file, line: 405, column: 10, text: 'request == OfHeartbeat or guardsUpdates() and armed(pendingLease) and phase == Leader' },
-  /* 222 */ { kind: 'if', file, line: 407, column: 17, text: 'request == OfRevoke and revoking' },
-  /* 223 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 81, column: 8, text: 'electorate == None' },
-  /* 224 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 81, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
-  /* 225 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 82, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
-  /* 226 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 86, column: 8, text: 'not mayOwn(self)' },
-  /* 227 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 86, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 228 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 87, column: 8, text: 'grantWaits and mayStand(Admin)' },
-  /* 229 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 88, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
-  /* 230 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 89, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
-  /* 231 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 90, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
-  /* 232 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 92, column: 15, text: 'asked == Some(OfHeartbeat)' },
-  /* 233 */ { kind: 'if', file, line: 244, column: 8, text: 'config.volatile or config.floating' },
-  /* 234 */ { kind: 'when', file, line: 245, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 235 */ { kind: 'if', file, line: 246, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 236 */ { kind: 'assign', file, line: 246, column: 66, text: 'committed := term', field: 'committed' },
-  /* 237 */ { kind: 'if', file, line: 247, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 238 */ { kind: 'assign', file, line: 247, column: 51, text: 'vacant := true', field: 'vacant' },
-  /* 239 */ { kind: 'assign', file, line: 248, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
-  /* 240 */ { kind: 'if', file, line: 249, column: 8, text: 'isBlank()' },
-  /* 241 */ { kind: 'if', file, line: 250, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 242 */ { kind: 'assign', file, line: 250, column: 50, text: 'active := true', field: 'active' },
-  /* 243 */ { kind: 'assign', file, line: 251, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
-  /* 244 */ { kind: 'if', file, line: 252, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 245 */ { kind: 'assign', file, line: 253, column: 5, text: 'keepsGrant := strict() and granted and (holding or spokeBooth)', field: 'keepsGrant' },
-  /* 246 */ { kind: 'assign', file, line: 254, column: 5, text: 'spokeBooth := not strict()', field: 'spokeBooth' },
-  /* 247 */ { kind: 'if', file, line: 255, column: 8, text: 'granted and not revokesOldGrant()' },
-  /* 248 */ { kind: 'if', file, line: 255, column: 68, text: 'active' },
-  /* 249 */ { kind: 'if', file, line: 257, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 250 */ { kind: 'assign', file, line: 258, column: 27, text: 'leader := Some(it.site)', field: 'leader' },
-  /* 251 */ { kind: 'if', file, line: 259, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 252 */ { kind: 'assign', file, line: 261, column: 7, text: 'become Follower', field: 'phase' },
-  /* 253 */ { kind: 'if', file, line: 262, column: 10, text: 'guardsPromisedTerm()' },
-  /* 254 */ { kind: 'assign', file, line: 262, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
-  /* 255 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 17, column: 8, text: 'stored == longPromise()' },
-  /* 256 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 34, text: 'storedPromise := stored', field: 'storedPromise' },
-  /* 257 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 21, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
-  /* 258 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 22, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 259 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 23, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 260 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 24, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 261 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 262 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 26, column: 8, text: 'inUse or revoked' },
-  /* 263 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 264 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 27, column: 8, text: 'revoked' },
-  /* 265 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 28, column: 7, text: 'term := last', field: 'term' },
-  /* 266 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 29, column: 7, text: 'committed := last', field: 'committed' },
-  /* 267 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 33, column: 7, text: 'promisedFor := max(promisedFor, it.length)', field: 'promisedFor' },
-  /* 268 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 34, column: 10, text: 'validFor == 0s' },
-  /* 269 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 34, column: 27, text: 'held := it.held', field: 'held' },
-  /* 270 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 36, column: 5, text: 'storedPromise := stored', field: 'storedPromise' },
-  /* 271 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'active := true', field: 'active' },
-  /* 272 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 38, column: 8, text: 'principal' },
-  /* 273 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 274 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 42, column: 7, text: 'granted := true', field: 'granted' },
-  /* 275 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 43, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 276 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
-  /* 277 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
-  /* 278 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
-  /* 279 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
-  /* 280 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 281 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 282 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 283 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
-  /* 284 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
-  /* 285 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 286 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
-  /* 287 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
-  /* 288 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
-  /* 289 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
-  /* 290 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 291 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
-  /* 292 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 293 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 294 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
-  /* 295 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
-  /* 296 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
-  /* 297 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
-  /* 298 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
-  /* 299 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
-  /* 300 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 301 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 71, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 302 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 15, text: 'isSilent()' },
-  /* 303 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 304 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 18, text: 'not isSite()' },
-  /* 305 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 76, column: 25, text: 'owner != self' },
-  /* 306 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 79, column: 12, text: 'revoking' },
-  /* 307 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 93, column: 25, text: 'owner != self' },
-  /* 308 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 94, column: 15, text: 'mayRelease()' },
-  /* 309 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 112, column: 8, text: 'command == ToEndHold and not isSilent()' },
-  /* 310 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 116, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
-  /* 311 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 118, column: 8, text: 'ours and command == ToRevoke' },
-  /* 312 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 118, column: 58, text: 'ours and mayRelease()' },
-  /* 313 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 130, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 314 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 131, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self) and not (isHeld() and granted)' },
-  /* 315 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 33, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 316 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 35, column: 21, text: 'active := false', field: 'active' },
-  /* 317 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 40, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 318 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 40, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 319 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 45, column: 5, text: 'active := false', field: 'active' },
-  /* 320 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 8, text: 'mayLinger()' },
-  /* 321 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 60, text: 'phase != Leader' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 55, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 323 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 56, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 324 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 57, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 325 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 58, column: 7, text: 'committed := term', field: 'committed' },
-  /* 326 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 327 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 62, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
-  /* 328 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 5, text: 'active := true', field: 'active' },
-  /* 329 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 64, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 330 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 67, column: 7, text: 'granted := true', field: 'granted' },
-  /* 331 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 74, column: 5, text: 'active := true', field: 'active' },
-  /* 332 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 75, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
-  /* 333 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 76, column: 7, text: 'granted := true', field: 'granted' },
-  /* 334 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 77, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 335 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 80, column: 10, text: 'phase == Init or phase == Follower' },
-  /* 336 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 337 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
-  /* 338 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 339 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 340 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 341 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 342 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
-  /* 343 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
-  /* 344 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
-  /* 345 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
-  /* 346 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
-  /* 347 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 41, column: 15, text: 'promiseCoversStop() or config.likeBoothd and config.acquireAfter == 0s' },
-  /* 348 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 8, text: 'config.assisted' },
-  /* 349 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 102, column: 5, text: 'stepped := true', field: 'stepped' },
-  /* 350 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 116, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 351 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'holds and asksForHold' },
-  /* 352 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 120, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
-  /* 353 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 123, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
-  /* 354 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 125, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
-  /* 355 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 126, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 356 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 128, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 357 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 129, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
-  /* 358 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 129, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 359 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 130, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 360 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 131, column: 8, text: 'sites() subset acked' },
-  /* 361 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 132, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 362 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 133, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
-  /* 363 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 134, column: 10, text: 'not isSoleOwner()' },
-  /* 364 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 135, column: 12, text: 'armed(commit)' },
-  /* 365 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 136, column: 17, text: 'wereBoundTogether()' },
-  /* 366 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 139, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
-  /* 367 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 142, column: 15, text: 'request == OfUpdate and guardsUpdates()' },
-  /* 368 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 143, column: 10, text: 'isMajority(acked) and armed(pendingLease)' },
-  /* 369 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 144, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 370 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 146, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 371 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 149, column: 8, text: 'members() subset acked' },
-  /* 372 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 7, text: 'asked := None', field: 'asked' },
-  /* 373 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 240, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 374 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 241, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
-  /* 375 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 243, column: 8, text: 'isOver(theirs)' },
-  /* 376 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 244, column: 10, text: 'catchesUpOnTerm()' },
-  /* 377 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 245, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
-  /* 378 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 248, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
-  /* 379 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 251, column: 15, text: 'other and theirs < term' },
-  /* 380 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 271, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 381 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 272, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
-  /* 382 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 273, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 383 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 46, column: 5, text: 'measured := Some(if isIdle then now else now with { time: max(now.time, (measured ?? now).time) })', field: 'measured' },
-  /* 384 */ { kind: 'where', file: 'spec/ticket/stop-time.mu', line: 47, column: 32, text: 'epoch > it.epoch' },
-  /* 385 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 47, column: 51, text: 'allowed := None', field: 'allowed' },
-  /* 386 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 48, column: 10, text: 'isFirst or need() != before', reason: 'nothing has changed' },
-  /* 387 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 50, column: 10, text: 'isFirst', reason: 'no election has waited for this' },
-  /* 388 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 51, column: 8, text: 'grantWaits' },
-  /* 389 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 53, column: 15, text: 'granted and phase != Leader and phase != Candidate' },
-  /* 390 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 60, column: 5, text: 'requested := Some(joined(requested, Consent(need: next, epoch: epoch)))', field: 'requested' },
-  /* 391 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 77, column: 10, text: 'requested is Some(it)', reason: 'no change waits' },
-  /* 392 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 79, column: 5, text: 'requested := None', field: 'requested' },
-  /* 393 */ { kind: 'when', file: 'spec/ticket/hold.mu', line: 62, column: 10, text: 'owner == Some(self) and validFor == 0s and measured != None', reason: 'this member has no request outstanding' },
-  /* 394 */ { kind: 'when', file: 'spec/ticket/hold.mu', line: 63, column: 10, text: 'not active and not isSilent()', reason: 'the hold is still needed' },
-  /* 395 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 64, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 396 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 69, column: 8, text: 'leader == Some(self)' },
-  /* 397 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 40, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 398 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 41, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 399 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 44, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 400 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 46, column: 12, text: 'reason == Admin' },
-  /* 401 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 48, column: 11, text: 'forced := false', field: 'forced' },
-  /* 402 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 50, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 403 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
-  /* 404 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 52, column: 81, text: 'leader := None', field: 'leader' },
-  /* 405 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 53, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 406 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 407 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 82, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
-  /* 408 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 86, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 409 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 91, column: 8, text: 'revoked and outdated' },
-  /* 410 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 98, column: 15, text: 'owned and not givenAway' },
-  /* 411 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 100, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
-  /* 412 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 102, column: 15, text: 'not armed(hold)' },
-  /* 413 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
-  /* 414 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 151, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
-  /* 415 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 152, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 416 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 155, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 417 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 418 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 419 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'committed := term', field: 'committed' },
-  /* 420 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 159, column: 7, text: 'become Follower', field: 'phase' },
-  /* 421 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 161, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 422 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 423 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 173, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 424 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 185, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 425 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 188, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 426 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 191, column: 23, text: 'one == self' },
-  /* 427 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 192, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 428 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 197, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 429 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 200, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 430 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 208, column: 18, text: 'result == YouOutdated' },
-  /* 431 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 209, column: 9, text: 'become Init', field: 'phase' },
-  /* 432 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 211, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 433 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 434 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 215, column: 12, text: 'granted' },
-  /* 435 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 219, column: 9, text: 'become Follower', field: 'phase' },
-  /* 436 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 220, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 437 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 230, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
-  /* 438 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 231, column: 10, text: 'theirs > term' },
-  /* 439 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 234, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 440 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 236, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 441 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 238, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 442 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 263, column: 8, text: 'not isSite()' },
-  /* 443 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 15, text: 'isSilent()' },
-  /* 444 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 267, column: 15, text: 'isContradicted() and not granted and leader ?? self == self' },
-  /* 445 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 269, column: 15, text: 'immediate and isGrantPending()' },
-  /* 446 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 272, column: 10, text: 'confirmed' },
-  /* 447 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 273, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 448 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 275, column: 15, text: 'not mayOwn(self)' },
-  /* 449 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 279, column: 10, text: 'immediate' },
-  /* 450 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 282, column: 9, text: 'forced := false', field: 'forced' },
-  /* 451 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 285, column: 10, text: 'phase != Candidate' },
-  /* 452 */ { kind: 'if', file, line: 337, column: 8, text: '2 * mine() > size(members())' },
-  /* 453 */ { kind: 'if', file, line: 341, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 454 */ { kind: 'assign', file, line: 342, column: 9, text: 'committed := term', field: 'committed' },
-  /* 455 */ { kind: 'assign', file, line: 344, column: 7, text: 'become Follower', field: 'phase' },
-  /* 456 */ { kind: 'assign', file, line: 345, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 457 */ { kind: 'if', file, line: 381, column: 8, text: 'leader == Some(self)' },
-  /* 458 */ { kind: 'if', file, line: 383, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 459 */ { kind: 'if', file, line: 386, column: 15, text: 'config.floating and committed < 0' },
+  /* 176 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 10, text: 'why == Reacquire and not isMeasured()' },
+  /* 177 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 23, column: 9, text: 'reason := why', field: 'reason' },
+  /* 178 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 27, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
+  /* 179 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 28, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 180 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 29, column: 7, text: 'reason := why', field: 'reason' },
+  /* 181 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 30, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 182 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 63, column: 8, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
+  /* 183 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 77, text: 'leader := None', field: 'leader' },
+  /* 184 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 68, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 185 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 69, column: 8, text: 'committed >= term' },
+  /* 186 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 69, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 187 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 70, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
+  /* 188 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 71, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 189 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 72, column: 5, text: 'leader := None', field: 'leader' },
+  /* 190 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 73, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 191 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 74, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 192 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'reason := why', field: 'reason' },
+  /* 193 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 84, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 194 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'skipsContestedTerms()' },
+  /* 195 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 85, column: 32, text: 'committed := term', field: 'committed' },
+  /* 196 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 5, text: 'votedTerm := term', field: 'spent' },
+  /* 197 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 124, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
+  /* 198 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 130, column: 8, text: 'newer' },
+  /* 199 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 131, column: 7, text: 'term := theirs', field: 'term' },
+  /* 200 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 132, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 201 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 134, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 202 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 135, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
+  /* 203 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 136, column: 8, text: 'not armed(expires)' },
+  /* 204 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 137, column: 7, text: 'leader := None', field: 'leader' },
+  /* 205 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 206 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 151, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 207 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 152, column: 5, text: 'become Follower', field: 'phase' },
+  /* 208 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'isSite()' },
+  /* 209 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 256, column: 8, text: 'votesOncePerTerm()' },
+  /* 210 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 257, column: 5, text: 'become Leader', field: 'phase' },
+  /* 211 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 259, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 212 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 260, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 213 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 261, column: 5, text: 'committed := term', field: 'committed' },
+  /* 214 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 262, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 215 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 263, column: 8, text: 'not safe' },
+  /* 216 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 302, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
+  /* 217 */ { kind: 'assign', file, line: 352, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 218 */ { kind: 'assign', file, line: 353, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 219 */ { kind: 'assign', file, line: 354, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 220 */ { kind: 'assign', file, line: 355, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 221 */ { kind: 'when', file, line: 397, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 222 */ { kind: 'if', file, line: 398, column: 8, text: 'retry < config.retries' },
+  /* 223 */ { kind: 'assign', file, line: 399, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 224 */ { kind: 'assign', file, line: 403, column: 7, text: 'asked := None', field: 'asked' },
+  /* 225 */ { kind: 'if', file, line: 405, column: 10, text: 'request == OfHeartbeat or guardsUpdates() and armed(pendingLease) and phase == Leader' },
+  /* 226 */ { kind: 'if', file, line: 407, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 227 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 81, column: 8, text: 'electorate == None' },
+  /* 228 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 81, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
+  /* 229 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 82, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
+  /* 230 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 86, column: 8, text: 'not mayOwn(self)' },
+  /* 231 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 86, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 232 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 87, column: 8, text: 'grantWaits and mayStand(Admin)' },
+  /* 233 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 88, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
+  /* 234 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 89, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
+  /* 235 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 90, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
+  /* 236 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 92, column: 15, text: 'asked == Some(OfHeartbeat)' },
+  /* 237 */ { kind: 'if', file, line: 244, column: 8, text: 'config.volatile or config.floating' },
+  /* 238 */ { kind: 'when', file, line: 245, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 239 */ { kind: 'if', file, line: 246, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 240 */ { kind: 'assign', file, line: 246, column: 66, text: 'committed := term', field: 'committed' },
+  /* 241 */ { kind: 'if', file, line: 247, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 242 */ { kind: 'assign', file, line: 247, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 243 */ { kind: 'assign', file, line: 248, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
+  /* 244 */ { kind: 'if', file, line: 249, column: 8, text: 'isBlank()' },
+  /* 245 */ { kind: 'if', file, line: 250, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 246 */ { kind: 'assign', file, line: 250, column: 50, text: 'active := true', field: 'active' },
+  /* 247 */ { kind: 'assign', file, line: 251, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 248 */ { kind: 'if', file, line: 252, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 249 */ { kind: 'assign', file, line: 253, column: 5, text: 'keepsGrant := strict() and granted and (holding or spokeBooth)', field: 'keepsGrant' },
+  /* 250 */ { kind: 'assign', file, line: 254, column: 5, text: 'spokeBooth := not strict()', field: 'spokeBooth' },
+  /* 251 */ { kind: 'if', file, line: 255, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 252 */ { kind: 'if', file, line: 255, column: 68, text: 'active' },
+  /* 253 */ { kind: 'if', file, line: 257, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 254 */ { kind: 'assign', file, line: 258, column: 27, text: 'leader := Some(it.site)', field: 'leader' },
+  /* 255 */ { kind: 'if', file, line: 259, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 256 */ { kind: 'assign', file, line: 261, column: 7, text: 'become Follower', field: 'phase' },
+  /* 257 */ { kind: 'if', file, line: 262, column: 10, text: 'guardsPromisedTerm()' },
+  /* 258 */ { kind: 'assign', file, line: 262, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 259 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 17, column: 8, text: 'stored == longPromise()' },
+  /* 260 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 34, text: 'storedPromise := stored', field: 'storedPromise' },
+  /* 261 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 21, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
+  /* 262 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 22, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 263 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 23, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 264 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 24, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 265 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 266 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 26, column: 8, text: 'inUse or revoked' },
+  /* 267 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 268 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 27, column: 8, text: 'revoked' },
+  /* 269 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 28, column: 7, text: 'term := last', field: 'term' },
+  /* 270 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 29, column: 7, text: 'committed := last', field: 'committed' },
+  /* 271 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 33, column: 7, text: 'promisedFor := max(promisedFor, it.length)', field: 'promisedFor' },
+  /* 272 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 34, column: 10, text: 'validFor == 0s' },
+  /* 273 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 34, column: 27, text: 'held := it.held', field: 'held' },
+  /* 274 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 36, column: 5, text: 'storedPromise := stored', field: 'storedPromise' },
+  /* 275 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'active := true', field: 'active' },
+  /* 276 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 38, column: 8, text: 'principal' },
+  /* 277 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 278 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 42, column: 7, text: 'granted := true', field: 'granted' },
+  /* 279 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 43, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 280 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
+  /* 281 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 282 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
+  /* 283 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 284 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 285 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 286 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 287 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
+  /* 288 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 289 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 290 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
+  /* 291 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
+  /* 292 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
+  /* 293 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 294 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 295 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 296 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 297 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 298 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 299 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
+  /* 300 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
+  /* 301 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 302 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
+  /* 303 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
+  /* 304 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 305 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 71, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 306 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 15, text: 'isSilent()' },
+  /* 307 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 308 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 18, text: 'not isSite()' },
+  /* 309 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 76, column: 25, text: 'owner != self' },
+  /* 310 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 79, column: 12, text: 'revoking' },
+  /* 311 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 93, column: 25, text: 'owner != self' },
+  /* 312 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 94, column: 15, text: 'mayRelease()' },
+  /* 313 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 112, column: 8, text: 'command == ToEndHold and not isSilent()' },
+  /* 314 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 116, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 315 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 118, column: 8, text: 'ours and command == ToRevoke' },
+  /* 316 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 118, column: 58, text: 'ours and mayRelease()' },
+  /* 317 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 130, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 318 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 131, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self) and not (isHeld() and granted)' },
+  /* 319 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 33, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 320 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 35, column: 21, text: 'active := false', field: 'active' },
+  /* 321 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 40, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 322 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 40, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 323 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 45, column: 5, text: 'active := false', field: 'active' },
+  /* 324 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 8, text: 'mayLinger()' },
+  /* 325 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 60, text: 'phase != Leader' },
+  /* 326 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 55, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 327 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 56, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 328 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 57, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 329 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 58, column: 7, text: 'committed := term', field: 'committed' },
+  /* 330 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 331 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 62, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 332 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 5, text: 'active := true', field: 'active' },
+  /* 333 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 64, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 334 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 67, column: 7, text: 'granted := true', field: 'granted' },
+  /* 335 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 74, column: 5, text: 'active := true', field: 'active' },
+  /* 336 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 75, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
+  /* 337 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 76, column: 7, text: 'granted := true', field: 'granted' },
+  /* 338 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 77, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 339 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 80, column: 10, text: 'phase == Init or phase == Follower' },
+  /* 340 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 341 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
+  /* 342 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 343 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 344 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 345 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 346 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
+  /* 347 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
+  /* 348 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
+  /* 349 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
+  /* 350 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
+  /* 351 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 41, column: 15, text: 'promiseCoversStop() or config.likeBoothd and config.acquireAfter == 0s' },
+  /* 352 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 8, text: 'config.assisted' },
+  /* 353 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 102, column: 5, text: 'stepped := true', field: 'stepped' },
+  /* 354 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 116, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 355 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'holds and asksForHold' },
+  /* 356 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 120, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
+  /* 357 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 123, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 358 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 125, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
+  /* 359 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 126, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 360 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 128, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 361 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 129, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
+  /* 362 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 129, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 363 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 130, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 364 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 131, column: 8, text: 'sites() subset acked' },
+  /* 365 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 132, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 366 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 133, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
+  /* 367 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 134, column: 10, text: 'not isSoleOwner()' },
+  /* 368 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 135, column: 12, text: 'armed(commit)' },
+  /* 369 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 136, column: 17, text: 'wereBoundTogether()' },
+  /* 370 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 139, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
+  /* 371 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 142, column: 15, text: 'request == OfUpdate and guardsUpdates()' },
+  /* 372 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 143, column: 10, text: 'isMajority(acked) and armed(pendingLease)' },
+  /* 373 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 144, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 374 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 146, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 375 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 149, column: 8, text: 'members() subset acked' },
+  /* 376 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 7, text: 'asked := None', field: 'asked' },
+  /* 377 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 240, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 378 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 241, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
+  /* 379 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 243, column: 8, text: 'isOver(theirs)' },
+  /* 380 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 244, column: 10, text: 'catchesUpOnTerm()' },
+  /* 381 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 245, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
+  /* 382 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 248, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
+  /* 383 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 251, column: 15, text: 'other and theirs < term' },
+  /* 384 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 271, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 385 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 272, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
+  /* 386 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 273, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 387 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 46, column: 5, text: 'measured := Some(if isIdle then now else now with { time: max(now.time, (measured ?? now).time) })', field: 'measured' },
+  /* 388 */ { kind: 'where', file: 'spec/ticket/stop-time.mu', line: 47, column: 32, text: 'epoch > it.epoch' },
+  /* 389 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 47, column: 51, text: 'allowed := None', field: 'allowed' },
+  /* 390 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 48, column: 10, text: 'isFirst or need() != before', reason: 'nothing has changed' },
+  /* 391 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 50, column: 10, text: 'isFirst', reason: 'no election has waited for this' },
+  /* 392 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 51, column: 8, text: 'grantWaits' },
+  /* 393 */ { kind: 'if', file: 'spec/ticket/stop-time.mu', line: 53, column: 15, text: 'granted and phase != Leader and phase != Candidate' },
+  /* 394 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 60, column: 5, text: 'requested := Some(joined(requested, Consent(need: next, epoch: epoch)))', field: 'requested' },
+  /* 395 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 77, column: 10, text: 'requested is Some(it)', reason: 'no change waits' },
+  /* 396 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 79, column: 5, text: 'requested := None', field: 'requested' },
+  /* 397 */ { kind: 'when', file: 'spec/ticket/hold.mu', line: 62, column: 10, text: 'owner == Some(self) and validFor == 0s and measured != None', reason: 'this member has no request outstanding' },
+  /* 398 */ { kind: 'when', file: 'spec/ticket/hold.mu', line: 63, column: 10, text: 'not active and not isSilent()', reason: 'the hold is still needed' },
+  /* 399 */ { kind: 'assign', file: 'spec/ticket/hold.mu', line: 64, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 400 */ { kind: 'if', file: 'spec/ticket/hold.mu', line: 69, column: 8, text: 'leader == Some(self)' },
+  /* 401 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 44, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 402 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 45, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 403 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 48, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 404 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 50, column: 12, text: 'reason == Admin' },
+  /* 405 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 52, column: 11, text: 'forced := false', field: 'forced' },
+  /* 406 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 54, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 407 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 57, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 408 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 89, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 409 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 90, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
+  /* 410 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 94, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 411 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 8, text: 'revoked and outdated' },
+  /* 412 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 106, column: 15, text: 'owned and not givenAway' },
+  /* 413 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 108, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
+  /* 414 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 110, column: 15, text: 'not armed(hold)' },
+  /* 415 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 158, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 416 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 159, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
+  /* 417 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 160, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 418 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 163, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 419 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 164, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 420 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 165, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 421 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 166, column: 7, text: 'committed := term', field: 'committed' },
+  /* 422 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 167, column: 7, text: 'become Follower', field: 'phase' },
+  /* 423 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 169, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 424 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 180, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 425 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 181, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 426 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 193, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 427 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 428 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 23, text: 'one == self' },
+  /* 429 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 200, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 430 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 205, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 431 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 208, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 432 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 216, column: 18, text: 'result == YouOutdated' },
+  /* 433 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 217, column: 9, text: 'become Init', field: 'phase' },
+  /* 434 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 219, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 435 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 221, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 436 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 223, column: 12, text: 'granted' },
+  /* 437 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 227, column: 9, text: 'become Follower', field: 'phase' },
+  /* 438 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 228, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 439 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 238, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
+  /* 440 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 239, column: 10, text: 'theirs > term' },
+  /* 441 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 242, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 442 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 244, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 443 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 246, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 444 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 271, column: 8, text: 'not isSite()' },
+  /* 445 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 273, column: 15, text: 'isSilent()' },
+  /* 446 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 275, column: 15, text: 'isContradicted() and not granted and leader ?? self == self' },
+  /* 447 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 277, column: 15, text: 'immediate and isGrantPending()' },
+  /* 448 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 280, column: 10, text: 'confirmed' },
+  /* 449 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 281, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 450 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 283, column: 15, text: 'not mayOwn(self)' },
+  /* 451 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 287, column: 10, text: 'immediate' },
+  /* 452 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 290, column: 9, text: 'forced := false', field: 'forced' },
+  /* 453 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 293, column: 10, text: 'phase != Candidate' },
+  /* 454 */ { kind: 'if', file, line: 337, column: 8, text: '2 * mine() > size(members())' },
+  /* 455 */ { kind: 'if', file, line: 341, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 456 */ { kind: 'assign', file, line: 342, column: 9, text: 'committed := term', field: 'committed' },
+  /* 457 */ { kind: 'assign', file, line: 344, column: 7, text: 'become Follower', field: 'phase' },
+  /* 458 */ { kind: 'assign', file, line: 345, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 459 */ { kind: 'if', file, line: 381, column: 8, text: 'leader == Some(self)' },
+  /* 460 */ { kind: 'if', file, line: 383, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 461 */ { kind: 'if', file, line: 386, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {

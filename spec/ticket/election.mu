@@ -19,6 +19,10 @@ part of Ticket {
     grantWaits := (grantWaits or why == Admin) and waits
     if waits {
       if why == Admin and isMeasured() { emit Answered(result: Pending) }
+      if why == Reacquire and not isMeasured() {
+        reason := why
+        disown()
+      }
       arm retryTimeout
     } else if config.assisted and not revoking and not (renewsInheritedGrant() and granted) {
       when why == Admin or not consulting else "it has asked"
@@ -49,10 +53,14 @@ part of Ticket {
           cancel commit
           reason := TicketLost
         }
-        if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }
+        disown()
         if vacant or phase == Follower and not revoked { arm retryTimeout }
       }
     }
+  }
+
+  routine disown() {
+    if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }
   }
 
   /// Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.

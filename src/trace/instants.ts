@@ -18,5 +18,5 @@ export interface ClockLink {
   readonly samples: readonly Sample[]
 }
 
-/** Tickets assume that each clock drifts by at most 1 %. */
+/** Events on two clocks are ordered as if each clock drifted by at most 1 %. */
 export const drift = 0.021

@@ -104,7 +104,7 @@ model PlanFailsOnOne of PlanFails {
   always ringStays: forall o in room: o.highest <= 5
   sometimes waits: 1.unableToPlan == { 2 } and not 1.planFailed
   always eventually resumes: 2.planFailed or 1.idle and 2.idle
-  expect holds, distinct 24_657
+  expect holds, distinct 75_469
 }
 
 /// One member abandons a plan, and may have to act before it tries another. Nothing is disturbed, and all members plan again.

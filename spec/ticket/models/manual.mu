@@ -26,7 +26,7 @@ model ManualMoves {
   begins granted: forall n in nodes: n.owners == { 1 } and 1.acked == { 2 }
   always oneOwner: not (1 in 1.owners and 2 in 2.owners)
   sometimes moves: 2 in 2.owners
-  expect holds, distinct 228_618
+  expect holds, distinct 264_981
 }
 
 /// Either site is killed, which may lose any message to or from it.
@@ -36,7 +36,7 @@ model ManualMovesKilled of ManualMoves {
     timers early <= 0
     kills <= 1
   }
-  expect holds, distinct 25_147
+  expect holds, distinct 29_448
 }
 
 /// After the revoke, operators grant the ticket at both sites before either has heard of the other. boothd allows this too.

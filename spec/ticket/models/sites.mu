@@ -259,7 +259,7 @@ model SitesPause of SitesKill {
     }
   }
   within early: (forall n in first: n.term == 0) and forall n in second: n.term <= 1
-  expect holds, distinct 488_930
+  expect holds, distinct 616_576
 }
 /// The owner's member gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
 model SitesShutdown of SitesKill {
@@ -354,7 +354,7 @@ model SitesArbitratorWiped of SitesKill {
     }
   }
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 2
-  expect holds, distinct 239_257
+  expect holds, distinct 282_501
 }
 /// The other site's member loses its state folder, and no other follower knows the lease.
 model SitesFollowerWiped of SitesKill {
@@ -368,7 +368,7 @@ model SitesFollowerWiped of SitesKill {
       run GrantTicket(immediate: false) at 2
     }
   }
-  expect holds, distinct 228_115
+  expect holds, distinct 269_335
 }
 /// A stop may outlast `acquire-after`: a site that is cut off cannot ask for more time.
 model SitesSlowStop of SitesCut {

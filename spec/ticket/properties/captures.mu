@@ -2,7 +2,7 @@
 /// acknowledged its heartbeat, for a whole lease or until it gives the ticket up. Times are those of the capture.
 
 use totem/recording: Unrecorded
-use ticket/messages: WriteTicket, DrainTicket
+use ticket/messages: WriteTicket, DrainTicket, ConfirmSiteOff
 
 /// The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
 signal TicketWatched(members: int, lease: duration?)
@@ -57,5 +57,7 @@ monitor GrantsApart {
     assert oneOwner: forall _, end in until: end <= now
     until[node] := now + validFor
   }
+  /// An operator has confirmed that the site with a hold is off. If it is not, its next renewal violates the property.
+  on ConfirmSiteOff at node { until := until & { node } }
   on Unrecorded at node { until := until - { node } }
 }

@@ -14,7 +14,7 @@ export function assumptionsOf(model: TModel | undefined): RuntimeSummary['assump
     return {
       network: 'the models permit all three',
       pauses: 'the models permit them',
-      clocks: 'tickets assume a drift of at most 1 %, and watchdogs 4 %',
+      clocks: 'tickets and watchdogs assume a drift of at most a twelfth',
     }
   const { lossy, duplicating, transport, faults, clocks, running } = model.world
   const budget = (most: number, what: string): string =>
