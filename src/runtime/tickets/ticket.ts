@@ -265,9 +265,11 @@ export function serveTicket(
     grant,
     consent,
     confirmSiteOff: async () => {
+      const { leader, members } = status()
+      if (leader !== null && members && !members.silent.includes(leader))
+        return { result: 'Refused', cause: `its owner ${leader} has answered recently. If it is off, repeat this when muster ticket list shows no answer from it` }
       const final = ['HoldEnded', 'Overgrant', 'Redirect']
       const given = await sendCommand(rec({ kind: 'ConfirmSiteOff' }), final, 'Redirect', revokeMs)
-      if (given.result === 'Overgrant') return { result: 'Refused', cause: 'this site is the owner' }
       return given.result === 'Redirect' ? { ...given, result: 'HoldRemains' } : given
     },
     revoke: async () => {

@@ -45,21 +45,36 @@ test.each([
 })
 
 test.each([[1], [3]])(
-  'after a shutdown of one of %i nodes in maintenance mode, the member keeps the ticket',
+  'after a shutdown of one of %i nodes in maintenance mode, the site keeps the ticket without its member',
   async nodes => {
     const maintenance = { at: 10_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 80_000 }
     const stops = [signal(12_000, 'sigterm', 'node', 'a1', 70_000), signal(20_000, 'sigterm', 'booth', 'a1', 70_000)]
-    const log = await play(sites({}, nodes), maintenance, ...stops)
+    const log = await play(sites({ measures: true }, nodes), maintenance, ...stops)
+    expect(log).not.toMatch(failsOver)
     expect(log).toMatch(
-      /keeps the ticket and does not exit: .* left resources .* active.*end of maintenance.*a1: \[booth exits\]/s,
+      /10.0.1.1 holds it.*a1: \[booth exits\].*end of maintenance.*the hold has ended/s,
     )
   },
 )
 
+test('a site that loses its power in maintenance mode holds the ticket until the operator confirms that it is off', async () => {
+  const maintenance = { at: 10_000, kind: 'maintenance', action: 'cluster', on: ['a1'] }
+  const log = await play(sites({ measures: true }), maintenance, { at: 20_000, kind: 'power-off', on: ['a1'] })
+  expect(log).toMatch(/holds it.*confirm on b1: .*HoldEnded.*b\d: \[shop is active\]/s)
+})
+
+test('the floating member of the other site knows of a hold after it has moved', async () => {
+  const maintenance = { at: 30_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 300_000 }
+  const [away, cut] = [signal(20_000, 'kill', 'booth', 'arbitrator', 25_000), { at: 40_000, kind: 'partition', on: ['a1'], ms: 280_000 }]
+  const log = await play(sites({ floating: true }), away, maintenance, cut, signal(50_000, 'kill', 'booth', 'b1', 500))
+  expect(log).toMatch(/end of kill booth on b1.*b\d booth: shop: 10.0.1.1 holds it/s)
+  expect(log).not.toMatch(failsOver)
+})
+
 test('an owner that boots without its node lets the other site take over', async () => {
   const reboot = { at: 10_000, kind: 'power-off', on: ['a1'], ms: 1000 }
   const log = await play(sites(), reboot, signal(10_001, 'kill', 'node', 'a1'))
-  expect(log).toMatch(/stands in no election.*b\d: \[shop is active\].*end of kill node/s)
+  expect(log).toMatch(/the cluster does not answer.*b\d: \[shop is active\].*end of kill node/s)
 })
 
 test('an owner whose cluster stays shut down releases the ticket, and keeps it through a short restart', async () => {

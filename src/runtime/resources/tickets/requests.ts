@@ -98,9 +98,9 @@ export function ticketRequests(
   const [needsNow, needsNext] = [stopNeeds(node), stopNeeds(node)]
 
   /** Returns why the member has not consented, if that is needed. */
-  async function askConsent(ticket: string, need: StopNeed, epoch: number): Promise<string | undefined> {
+  async function askConsent(ticket: string, need: StopNeed, epoch: number, isUsed: boolean): Promise<string | undefined> {
     const [host, { managedTickets, grants }] = [hostOf(ticket), site.leases()]
-    const vacant = site.controller().vacant.get(ticket) ?? null
+    const vacant = isUsed ? (site.controller().vacant.get(ticket) ?? null) : true
     if (!needsConsent(host !== undefined, managedTickets.has(ticket), grants.get(ticket) ?? null, vacant))
       return undefined
     if (host === undefined) return 'its member does not answer in this partition'
@@ -109,11 +109,12 @@ export function ticketRequests(
   }
 
   const consent: Consent = async (next, epoch) => {
-    if (site.leases().managedTickets.size === 0) return undefined
+    const { managedTickets, grants } = site.leases()
+    if (managedTickets.size === 0 && grants.size === 0) return undefined
     const before = needsNow(context.cluster())
     for (const [ticket, need] of needsNext(next)) {
       const now = before.get(ticket)
-      const why = now && covers(now, need) ? undefined : await askConsent(ticket, need, epoch)
+      const why = now && covers(now, need) ? undefined : await askConsent(ticket, need, epoch, now !== undefined)
       if (why !== undefined)
         return { error: withoutConsent(ticket, need.holds && !now?.holds ? undefined : need.time, why) }
     }
