@@ -1,10 +1,10 @@
 // Written by `npm run gen` from spec/cluster/fence-devices.mu. Do not edit.
 
-import { alter, among, get, given, has, meets, merge, without } from '../../src/core/ops.ts'
+import { alter, among, emptySet, get, given, has, includes, meets, merge, size, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
-import type { Device } from '../cluster/fence-levels.ts'
+import { type List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import type { Device, Level } from '../cluster/fence-levels.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
 import { exitOk } from '../policy/ocf.ts'
 import { type Value, emptyContext, merged } from '../policy/values.ts'
@@ -23,6 +23,7 @@ const { int, itemAt, round } = partialOps(file)
  * - `check`: `pcmk_host_check`.
  * - `hosts`: the nodes of `pcmk_host_list` and `pcmk_host_map`; `None` if neither is set.
  * - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
+ * - `argument`: `pcmk_host_argument`.
  * - `provides`: the meta-attribute of that name.
  * - `remapped`: the result of `remappedActions`.
  * - `onTimeout`: `pcmk_on_timeout`.
@@ -32,16 +33,20 @@ export type DeviceSettings = Rec & {
   readonly check: string | null
   readonly hosts: SortedSet<string> | null
   readonly plugs: SortedSet<string>
+  readonly argument: string | null
   readonly provides: string | null
   readonly remapped: SortedMap<string, string> | null
   readonly onTimeout: number | null
 }
 
-/** The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`. */
+/**
+ * The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`. It declares the `parameters`.
+ */
 export type Abilities = Rec & {
   readonly actions: SortedSet<string>
   readonly automatic: SortedSet<string>
   readonly onTarget: SortedSet<string>
+  readonly parameters: SortedSet<string>
 }
 
 /** The runtime draws the delay from this range. */
@@ -56,6 +61,7 @@ export const DeviceSettingsShape: RecordShape = {
     { name: 'check', shape: { kind: 'option', of: { kind: 'text' } } },
     { name: 'hosts', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
     { name: 'plugs', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'argument', shape: { kind: 'option', of: { kind: 'text' } } },
     { name: 'provides', shape: { kind: 'option', of: { kind: 'text' } } },
     { name: 'remapped', shape: { kind: 'option', of: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } } } },
     { name: 'onTimeout', shape: { kind: 'option', of: { kind: 'int' } } },
@@ -70,6 +76,7 @@ export const AbilitiesShape: RecordShape = {
     { name: 'actions', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'automatic', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'onTarget', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'parameters', shape: { kind: 'set', of: { kind: 'text' } } },
   ],
 }
 
@@ -116,6 +123,32 @@ export function providedBy(cib: Cib, device: ResourceEntry): string | null {
   const given2 = get(merge(merged(cib.resourceDefaults, context), meta), 'provides')
   if (given2 !== null) return given2.text
   return null
+}
+
+/**
+ * Whether a device switches the same machine whatever the target: it has a fixed plug, or its agent has only an address, as for IPMI.
+ */
+export function isFixed(settings: DeviceSettings, parameters: SortedSet<string>): boolean {
+  return size(without(settings.plugs, setOf<string>(['', 'dynamic']))) !== 0 ||
+    has(parameters, 'port_as_ip') ||
+    size(parameters) !== 0 &&
+      !meets(parameters, setOf<string>(['plug', 'port', 'nodename', 'nodeid', settings.argument ?? 'port']))
+}
+
+/**
+ * Whether such a device fails to say which of the nodes in `names` that machine is. It would report success for any of them.
+ */
+export function isUnassigned(settings: DeviceSettings, abilities: Abilities, names: SortedSet<string>): boolean {
+  return size(names) > 1 &&
+    isFixed(settings, abilities.parameters) &&
+    settings.hosts === null &&
+    settings.check !== 'none' &&
+    !meets(settings.plugs, names)
+}
+
+/** Whether one of these levels, which match a target, names both that target and the device. */
+export function isAssignedBy(levels: List<Level>, device: string): boolean {
+  return levels.items.some(l => l.byName && includes(l.devices, device))
 }
 
 /** The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker. */
@@ -197,5 +230,5 @@ export function isSuccessfulExit(action: string, code: number): boolean {
  * Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
  */
 export function mayRetry(attempt: number, attempts: number | null, elapsed: number, timeout: number): boolean {
-  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '106:45') < int(7 * timeout, '106:60')
+  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '125:45') < int(7 * timeout, '125:60')
 }

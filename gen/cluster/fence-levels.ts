@@ -33,7 +33,8 @@ const { itemAt, sum, valueAt } = partialOps(file)
  * - `check`: `pcmk_host_check`.
  * - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
  * - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
- * - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target.
+ * - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target, or
+ * it can switch only one machine and nothing says which (see `isUnassigned`).
  * - `unfences`: it provides unfencing.
  * - `automatic`: the metadata marks `on` as `automatic`, as that of a storage switch does.
  * - `onTarget`: the actions that the metadata marks as `on_target`.
@@ -127,24 +128,24 @@ const Call$ = maker<Call>('device', 'action', 'required')
  */
 export function usersOf(work: SchedulerState, name2: string): SortedSet<number> {
   const r = first(
-    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '40:59').name === name2)),
+    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '41:59').name === name2)),
   ) ??
     0
-  if (itemAt(work.resources, r, '41:6').target === stopped) {
+  if (itemAt(work.resources, r, '42:6').target === stopped) {
     return emptySet<number>()
   }
   const locations = new List<LocationScores>(
     work.locations.items.filter(
       l => has(
-        lineage(work.cib, itemAt(work.resources, r, '45:65').entry),
-        itemAt(work.resources, l.resource, '45:11').entry,
+        lineage(work.cib, itemAt(work.resources, r, '46:65').entry),
+        itemAt(work.resources, l.resource, '46:11').entry,
       )
     ),
   )
   return setOf<number>(
     indices(work.hosts).items.filter(
-      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '50:61') !== null)) &&
-        sum(locations.items.map(l3 => itemAt(l3.scores, h, '51:16') ?? 0), '51:11') >= 0
+      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '51:61') !== null)) &&
+        sum(locations.items.map(l3 => itemAt(l3.scores, h, '52:16') ?? 0), '52:11') >= 0
     ),
   )
 }
@@ -255,7 +256,7 @@ export function configuredLevels(topology: Topology, action: string): List<List<
   const named = mapOf<string, Device>(able.items.map(d2 => [d2.name, d2] as const))
   return new List<List<Device>>(
     applicable(topology.levels).items.filter(l => size(l) !== 0 && subset(toSet(l), keysOf(named))).map(
-      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '130:6')))
+      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '131:6')))
     ),
   )
 }

@@ -2,7 +2,7 @@
 /// `cluster/fence-levels` decides which calls are made. Times are in milliseconds.
 
 use policy/ocf: exitOk
-use cluster/fence-levels: Device
+use cluster/fence-levels: Device, Level
 use policy/cib: Cib, ResourceEntry
 use policy/values: emptyContext, merged
 
@@ -23,6 +23,7 @@ fn providedBy(cib: Cib, device: ResourceEntry): text? {
 /// - `check`: `pcmk_host_check`.
 /// - `hosts`: the nodes of `pcmk_host_list` and `pcmk_host_map`; `None` if neither is set.
 /// - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
+/// - `argument`: `pcmk_host_argument`.
 /// - `provides`: the meta-attribute of that name.
 /// - `remapped`: the result of `remappedActions`.
 /// - `onTimeout`: `pcmk_on_timeout`.
@@ -31,13 +32,31 @@ type DeviceSettings = {
   check: text?,
   hosts: set<text>?,
   plugs: set<text>,
+  argument: text? = None,
   provides: text?,
   remapped: map<text, text>? = None,
   onTimeout: int? = None
 }
 
-/// The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`.
-type Abilities = { actions: set<text>, automatic: set<text>, onTarget: set<text> }
+/// The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`. It declares the `parameters`.
+type Abilities = { actions: set<text>, automatic: set<text>, onTarget: set<text>, parameters: set<text> }
+
+/// Whether a device switches the same machine whatever the target: it has a fixed plug, or its agent has only an address, as for IPMI.
+fn isFixed(settings: DeviceSettings, parameters: set<text>): bool =
+  settings.plugs - { "", "dynamic" } != {}
+    or "port_as_ip" in parameters
+    or parameters != {} and not parameters meets { "plug", "port", "nodename", "nodeid", settings.argument ?? "port" }
+
+/// Whether such a device fails to say which of the nodes in `names` that machine is. It would report success for any of them.
+fn isUnassigned(settings: DeviceSettings, abilities: Abilities, names: set<text>): bool =
+  size(names) > 1
+    and isFixed(settings, abilities.parameters)
+    and settings.hosts == None
+    and settings.check != Some("none")
+    and not settings.plugs meets names
+
+/// Whether one of these levels, which match a target, names both that target and the device.
+fn isAssignedBy(levels: list<Level>, device: text): bool = exists l in levels: l.byName and device in l.devices
 
 /// The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker.
 fn remappedActions(explicit: map<text, text>, action: text): map<text, text> =

@@ -8,7 +8,8 @@ use policy/state: SchedulerState, stopped
 /// - `check`: `pcmk_host_check`.
 /// - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
 /// - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
-/// - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target.
+/// - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target, or
+///   it can switch only one machine and nothing says which (see `isUnassigned`).
 /// - `unfences`: it provides unfencing.
 /// - `automatic`: the metadata marks `on` as `automatic`, as that of a storage switch does.
 /// - `onTarget`: the actions that the metadata marks as `on_target`.

@@ -10,7 +10,8 @@ const xml = () => import('../resources/cib.ts')
 function editing(name: 'replace' | 'patch' | 'rollback', verb: Verb): Verb {
   const complete = verb
     .option('--if-epoch <n>', 'refuse the change unless the CIB has this epoch', wholeNumber)
-    .option('--force', 'accept agents that this node lacks, and skip the version check unless --if-epoch is given')
+    .option('--force', 'accept unknown agents and parameters, and skip the version check unless --if-epoch is given')
+    .option('--no-stop', 'delete unmanaged and blocked resources too')
     .option('--message <text>', 'describe the change for the history')
   return onNode(refusingIdleTimeout(forAnyChange(complete)), xml, name)
 }
@@ -51,11 +52,9 @@ export const cib: Noun = new Noun('cib', 'show or change the configuration of a 
     ),
     editing(
       'rollback',
-      new Verb(
-        'rollback',
-        'restore an earlier configuration, as a new change',
-        'muster cib rollback 41 --wait',
-      ).argument('<epoch>', '', wholeNumber),
+      new Verb('rollback', 'restore an earlier configuration, as a new change', 'muster cib rollback 41 --wait')
+        .argument('<epoch>', '', wholeNumber)
+        .option('--allow-delete', 'delete what that configuration lacks without asking'),
     ),
   ],
 })

@@ -74,7 +74,8 @@ test.each([
   ['ticket force-members shop', { do: 'ticket-force-members', ticket: 'shop' }],
 ])('muster %s sends its request', async (line, request) => {
   await muster(...line.replace('CIB', 'conformance/examples/cib/trial.xml').split(' '), '--state', folder)
-  expect(requests.splice(0)).toContainEqual(request)
+  // A change that the guards check begins with its preview.
+  expect(requests.splice(0).map(({ dryRun: _, ...rest }) => rest)).toContainEqual(request)
 })
 
 test.each([

@@ -81,7 +81,7 @@ export const resource: Noun = new Noun('resource', 'show, create, move and chang
         'set <resource> <name=value...>',
         'set its parameters; name= deletes one',
         'muster resource set address ip=192.0.2.7 --wait',
-      ),
+      ).option(...force),
     ),
     change(
       'setMeta',

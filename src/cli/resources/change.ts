@@ -75,20 +75,24 @@ export function cibChange(
   request: NodeRequest,
   reword: (line: string, code?: ErrorCode) => string = withoutPosition,
   checked?: 'checked',
-): Change {
-  async function send<T extends Pick<ChangeResult, 'warnings'>>(node: Ask, more: object): Promise<T> {
-    const answer = await node<T>({ ...request, ...more }).catch((error: Error) => {
+): Change & { readonly preview: (node: Ask) => Promise<Preview> } {
+  function ask<T>(node: Ask, more: object): Promise<T> {
+    return node<T>({ ...request, ...more }).catch((error: Error) => {
       if (wasDisconnected(error) && !('dryRun' in more)) throw new Unreachable(`${error.message}. ${disconnectAdvice}`)
       if (!(error instanceof Refusal)) throw error
       const lines = error.message.split('\n').map(line => reword(line, error.code))
       throw new Refusal(lines.join('\n'), error.code)
     })
+  }
+  async function send<T extends Pick<ChangeResult, 'warnings'>>(node: Ask, more: object): Promise<T> {
+    const answer = await ask<T>(node, more)
     for (const line of answer.warnings ?? [])
       if (!checked || withoutPosition(line) === line) process.stderr.write(`warning: ${reword(line)}\n`)
     return answer
   }
   return {
     make: node => send<ChangeResult>(node, {}),
+    preview: node => ask<Preview>(node, { dryRun: true }),
     propose: async (node, live) => {
       await requireQuorum(node, live)
       const { xml, reloads } = await send<Preview>(node, { dryRun: true })

@@ -7,16 +7,8 @@ import { Refusal } from '../../runtime/control/control.ts'
 import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
 import type { Ask } from '../shared/live.ts'
-import {
-  type Change,
-  type ChangeOptions,
-  carryOut,
-  checkedCib,
-  cibChange,
-  codes,
-  Misuse,
-  positionedIn,
-} from './change.ts'
+import { checkedCib, cibChange, codes, Misuse, positionedIn } from './change.ts'
+import type { GuardOptions } from './configure/guards.ts'
 
 // The commands that print the CIB or its history as they are stored, or change it as XML. The exit codes are those of `muster resource`.
 
@@ -28,9 +20,8 @@ interface ExportOptions {
   readonly json?: boolean
 }
 
-interface EditOptions extends ChangeOptions {
+interface EditOptions extends GuardOptions {
   readonly ifEpoch?: number
-  readonly force?: boolean
   readonly message?: string
 }
 
@@ -83,7 +74,7 @@ export function patch(node: Ask, options: EditOptions, file: string): Promise<nu
 }
 
 export function rollback(node: Ask, options: EditOptions, to: number): Promise<number> {
-  return edit(node, cibChange({ do: 'cib-rollback', to, ...editOf(options) }), options)
+  return edit(node, cibChange({ do: 'cib-rollback', to, ...editOf(options) }), options, true)
 }
 
 /** The fields that the requests of all three changes have. */
@@ -97,8 +88,15 @@ function editOf({ ifEpoch, message, force }: EditOptions): Edit {
   return { epoch: ifEpoch, summary: message, checkAgents: !force }
 }
 
-async function edit(node: Ask, change: Change, options: EditOptions): Promise<number> {
-  return carryOut(node, (await import('./configure/revise.ts')).warningOfParameters(change), options)
+/** `--force` is also for a ring without a CIB, which has no status to show whether a deleted resource can stop. */
+async function edit(
+  node: Ask,
+  change: ReturnType<typeof cibChange>,
+  given: EditOptions,
+  needsConsent = false,
+): Promise<number> {
+  const options = given.force ? { ...given, stop: false } : given
+  return (await import('./configure/revise.ts')).reviseOnNode(node, change, options, needsConsent)
 }
 
 function inFile(file: string): (line: string, code?: ErrorCode) => string {

@@ -70,7 +70,9 @@ describe('a change is refused, and changes nothing', () => {
     await refused('cib rollback 9', 'there is no epoch 9: the history has 0 to 1')
     const patch = patchOf(creating(trial('db')), '<version><source epoch="0"/></version>')
     await refused(`cib patch ${patch}`, stale)
-    expect((await typed(`cib patch ${patch} --force --wait`)).stdout).toBe('  * Start   db  on alpha\ndone\n')
+    expect((await typed(`cib patch ${patch} --force --wait`)).stdout).toBe(
+      '+ primitive db ocf:muster:Trial\n  * Start   db  on alpha\ndone\n',
+    )
     expect((await typed(`cib replace ${saved(old)} --force`)).status).toBe(0)
     expect(await exported()).not.toMatch(/port|"db"/)
   })
@@ -87,7 +89,7 @@ describe('a change is refused, and changes nothing', () => {
     await refused('resource ban web beta', 'there is no node beta')
     await refused('resource move web --promoted', 'web is not promotable')
     await refused('property set stonith-enabeld=true', 'write stonith-enabled instead')
-    await refused('resource meta web target-role=Stoped', 'write stopped')
+    await refused('resource meta web target-role=Stoped', 'expected Started, Stopped')
     await refused('resource set web port', 'expected NAME=VALUE', 4)
     await refused('resource disable web --node alpha', "unknown option '--node'", 4)
     await refused('maintenance on --node alpha --resource web', 'not both')
@@ -209,8 +211,8 @@ test('--wait exits 3 if the change is made and fails, or takes too long', async 
 test('--wait lists a restart for new parameters, and that of the dependents', async () => {
   await typed('resource enable site --wait')
   const { stdout } = await typed('resource set address ip=10.0.0.2 --wait')
-  expect(stdout).toMatch(/^ {2}\* Restart +address +on alpha\n {2}\* Restart +web +on alpha\ndone\n$/)
-  expect((await typed('resource meta web priority=1 --wait')).stdout).toBe('done\n')
+  expect(stdout).toMatch(/ip=10.0.0.2\n {2}\* Restart +address +on alpha\n {2}\* Restart +web +on alpha\ndone\n$/)
+  expect((await typed('resource meta web priority=1 --wait')).stdout).toMatch(/priority=1\ndone\n$/)
 })
 
 test('--wait and check --live report resources that run nowhere', async () => {
@@ -226,7 +228,7 @@ test('--wait reports a fencing that happened meanwhile', async () => {
   Object.assign(node.resources.requests ?? {}, { 'fence-history': () => ({ events: histories.shift() }) })
   expect(await typed('resource set web port=80 --wait')).toEqual({
     status: 3,
-    stdout: '  * Fence   gamma\n  * Restart web  on alpha\n',
+    stdout: expect.stringMatching(/port=80\n {2}\* Fence {3}gamma\n {2}\* Restart web {2}on alpha\n$/),
     stderr: expect.stringContaining('gamma was fenced meanwhile'),
   })
 })

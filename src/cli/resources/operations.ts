@@ -4,7 +4,7 @@ import { readDuration } from '../../formats/cib/dates.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { printableName, value } from '../../runtime/protocol/cib-requests.ts'
-import { type Ask, liveCib } from '../shared/live.ts'
+import { type Ask, liveCib, type NodeRequest } from '../shared/live.ts'
 import * as changes from './actions.ts'
 import { type ChangeOptions, carryOut, cibChange, Misuse, timeoutMsOf } from './change.ts'
 import { banned, moved, started, stopped, stranded } from './goals.ts'
@@ -78,25 +78,21 @@ export async function restart(node: Ask, given: ChangeOptions, resource: string,
   )
 }
 
-export async function setParameters(
-  node: Ask,
-  options: ChangeOptions,
-  resource: string,
-  pairs: readonly string[],
-): Promise<number> {
-  const change = cibChange({ ...edit, action: 'set', resource, values: valuesOf(pairs) })
-  return carryOut(node, (await import('./configure/revise.ts')).warningOfParameters(change), options)
-}
-
-export async function setMeta(
+export function setParameters(
   node: Ask,
   options: ValueOptions,
   resource: string,
   pairs: readonly string[],
 ): Promise<number> {
-  const values = valuesOf(pairs)
-  if (!options.force) await refuseTypos(values, resource)
-  return carryOut(node, cibChange({ ...edit, action: 'meta', resource, values }), options)
+  return setValues(node, options, { ...edit, action: 'set', resource, values: valuesOf(pairs) })
+}
+
+export function setMeta(node: Ask, options: ValueOptions, resource: string, pairs: readonly string[]): Promise<number> {
+  return setValues(node, options, { ...edit, action: 'meta', resource, values: valuesOf(pairs) })
+}
+
+async function setValues(node: Ask, options: ValueOptions, request: NodeRequest): Promise<number> {
+  return (await import('./configure/revise.ts')).reviseOnNode(node, cibChange(request), options)
 }
 
 export async function cleanup(node: Ask, options: ScopeOptions, resource?: string, on = options.node): Promise<number> {
@@ -132,16 +128,13 @@ export function setAttributes(
 ): Promise<number> {
   const values = valuesOf(pairs)
   if (!options.force) refuseNonBooleans(values)
-  const change = options.transient
-    ? changes.transient(name, values)
-    : cibChange({ ...edit, action: 'attribute', node: name, values })
-  return carryOut(node, change, options)
+  return options.transient
+    ? carryOut(node, changes.transient(name, values), options)
+    : setValues(node, options, { ...edit, action: 'attribute', node: name, values })
 }
 
-export async function setProperties(node: Ask, options: ValueOptions, pairs: readonly string[]): Promise<number> {
-  const values = valuesOf(pairs)
-  if (!options.force) await refuseTypos(values, undefined)
-  return carryOut(node, cibChange({ ...edit, action: 'property', values }), options)
+export function setProperties(node: Ask, options: ValueOptions, pairs: readonly string[]): Promise<number> {
+  return setValues(node, options, { ...edit, action: 'property', values: valuesOf(pairs) })
 }
 
 export function beginMaintenance(node: Ask, options: ScopeOptions): Promise<number> {
@@ -194,13 +187,6 @@ function valuesOf(pairs: readonly string[]): Record<string, string | null> {
       return [name, text || null]
     }),
   )
-}
-
-/** Refuses a typo such as `stonith-enabeld=false`, which would be stored and have no effect. */
-async function refuseTypos(values: Record<string, string | null>, resource: string | undefined): Promise<void> {
-  const { ignoredAmong, ignoredText } = await import('../../advise/cib/ignored.ts')
-  const found = ignoredAmong(values, resource).map(ignoredText)
-  if (found.length > 0) throw new Refusal(`${found.join(' ')} To set it all the same, use --force`)
 }
 
 /** The scheduler would take `standby=maybe` for false. */

@@ -84,12 +84,13 @@ describe('the commands for resources', () => {
   ])('%j is asked of the node', async (args, request) => {
     expect(await asking({ done: true }, ...args)).toMatchObject({ status: 0, stdout: 'done\n', asked: [request] })
   })
-  test('a replacement is asked of the node, after the CIB that it replaces', async () => {
-    const asked = [{ do: 'cib' }, { do: 'cib-replace', cib: expect.stringContaining('<cib>') }]
-    expect(await asking({ done: true }, 'cib', 'replace', good, '--force')).toMatchObject({
+  test('a replacement is asked of the node, after its preview', async () => {
+    const request = { do: 'cib-replace', cib: expect.stringContaining('<cib>') }
+    const xml = '<cib><configuration/></cib>'
+    expect(await asking({ done: true, xml, base: xml }, 'cib', 'replace', good, '--force')).toMatchObject({
       status: 0,
-      stdout: 'done\n',
-      asked,
+      stdout: expect.stringMatching(/\ndone\n$/),
+      asked: [{ ...request, dryRun: true }, request],
     })
   })
   test('exits with 1 when it is refused, and 4 when no node answers', async () => {

@@ -52,6 +52,7 @@ import { storageChecks } from './storage.ts'
 import { ticketStops } from './ticket-stops.ts'
 import { ticketRequests } from './tickets/requests.ts'
 import { timeZoneLog } from './time-zone.ts'
+import { unassignedNotes } from './unassigned-devices.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -119,7 +120,9 @@ export function createResources(options: ResourcesOptions): Resources {
   const heirs = heirsRecord(records, options.starts ?? 0, context)
   const running = jobs(context, inherited)
   const attributes = attributeRequests(options, context)
-  const requests = createRequests({ ...options, beforeChange: attributes.revealFor }, context)
+  const devices = unassignedNotes(context)
+  const notes = (): string[] => [...(options.notes?.() ?? []), ...devices.notes()]
+  const requests = createRequests({ ...options, notes, beforeChange: attributes.revealFor }, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const tickets = ticketRequests(options, context, requests.order)
@@ -173,6 +176,7 @@ export function createResources(options: ResourcesOptions): Resources {
     revisionLog(options.folder, context),
     actions,
     guards,
+    devices,
     plans,
     timeZoneLog(controller, log),
     versionLog(context),

@@ -5,7 +5,7 @@ import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { traitsIn } from './agents/fence-traits.ts'
 import { entryIn } from './cluster.ts'
 import { cib, clusterIn, meta } from './testing/cib.ts'
-import { topologyOf } from './topology.ts'
+import { topologyOf, unassignedDevices } from './topology.ts'
 
 const device = (id: string, inside = '') =>
   `<primitive id="${id}" class="stonith" type="fence_test">${inside}</primitive>`
@@ -58,4 +58,26 @@ test('no node calls a device that is disabled, or banned from it', () => {
   const ban = '<constraints><rsc_location id="l" rsc="c" node="alpha" score="-INFINITY"/></constraints>'
   const { work } = runScheduler(clusterIn(cib(resources).replace('<constraints/>', ban)).cib)
   expect([0, 1].map(host => barredOn(work, host).items)).toEqual([['b', 'off'], ['off']])
+})
+
+test.each<[string, Record<string, string>, string, boolean]>([
+  ['ip plug port_as_ip', {}, '', false],
+  ['ip', {}, '', false],
+  ['ip plug', { plug: '3' }, '', false],
+  ['ip', { pcmk_host_check: 'status' }, '', false],
+  ['ip', {}, level(racked, 1, 'a'), false],
+  ['ip', {}, level(named, 1, 'a'), true],
+  ['ip plug port_as_ip', { pcmk_host_list: 'beta' }, '', true],
+  ['ip', { pcmk_host_check: 'none' }, '', true],
+  ['ip plug', { plug: 'beta' }, '', true],
+  ['ip plug', {}, '', true],
+  ['ip vm', { pcmk_host_argument: 'vm' }, '', true],
+  ['nodename', {}, '', true],
+])('a device whose agent takes "%s", with %j %s, is used: %s', async (declared, parameters, levels, isUsed) => {
+  const resources = device('a', meta(parameters, 'instance_attributes'))
+  const cluster = clusterIn(cib(resources, `${nodes}<fencing-topology>${levels}</fencing-topology>`))
+  const { abilities } = traitsIn(declared.replace(/\w+/g, '<parameter name="$&"/>'))
+  const topology = await topologyOf(cluster, 0, entryIn(cluster, 2) as NodeEntry, async () => abilities)
+  expect(levelsOf(topology, 'off').size).toBe(Number(isUsed))
+  expect(await unassignedDevices(cluster, async () => abilities)).toEqual(isUsed ? [] : ['a'])
 })

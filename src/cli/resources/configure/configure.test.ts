@@ -97,7 +97,7 @@ test('a new resource is checked against its agent, and gets its timeouts', async
   ).toMatch(
     /\+ group site address web db.*interval=5s timeout=25s.*op start timeout=45s.*schema becomes pacemaker-3.4.*Start +db/s,
   )
-  expect(await typed('resource set db prot=2')).toMatchObject({
+  expect(await typed('resource set db prot=2 --force')).toMatchObject({
     status: 0,
     stderr: expect.stringContaining('did you mean port?'),
   })

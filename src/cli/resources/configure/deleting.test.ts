@@ -70,7 +70,7 @@ describe('a deletion', () => {
     const stops = ['stop batch', 'stop web', 'stop alias']
     const starts = ['start alias', 'start web', 'start batch']
     expect(node().calls.splice(0)).toEqual([...stops, 'stop files', 'start mount', ...starts])
-    await done('cib rollback 1 --wait --force')
+    await done('cib rollback 1 --wait --force --allow-delete')
     expect(node().calls).toEqual([...stops, 'stop mount', 'start files', ...starts])
   })
 

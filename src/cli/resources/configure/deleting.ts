@@ -14,33 +14,33 @@ function activeAmong({ resources }: ResourcesStatus, ids: readonly string[]): Re
   )
 }
 
-/** The resources that have to stop, apart from fence devices, which end with their configuration. Refuses one that cannot be stopped. */
-export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<readonly string[]> {
-  if (deleted.length === 0) return []
-  const status = await statusOnRing(node)
-  const active = activeAmong(status, deleted)
-  const held = active.find(one => one.unmanaged || one.blocked)
-  if (!held) return active.map(one => one.name)
+/** The resources that have to stop, apart from fence devices, which end with their configuration. */
+export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<readonly ResourceStatus[]> {
+  return deleted.length === 0 ? [] : activeAmong(await statusOnRing(node), deleted)
+}
+
+export async function unstoppable(node: Ask, deleted: readonly string[]): Promise<string[]> {
+  const held = (await stopsFor(node, deleted)).find(one => one.unmanaged || one.blocked)
+  if (!held) return []
   const why = held.blocked ? 'blocked after a failure' : 'unmanaged or in maintenance'
-  throw new Refusal(
+  return [
     `${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop. ` +
       'Its own settings then end with it, so the cluster tries to stop it, unless the cluster or its node is in maintenance',
-  )
+  ]
 }
 
 /** The cluster would find such a service by its new id, and then stop it by the old one. */
-export async function refuseHandover(node: Ask, before: Element, after: Element): Promise<void> {
+export async function handovers(node: Ask, before: Element, after: Element): Promise<string[]> {
   const pairs = handedOver(before, after)
-  if (pairs.length === 0) return
-  const active = activeAmong(
-    await statusOnRing(node),
+  const active = await stopsFor(
+    node,
     pairs.map(([former]) => former),
   )
   const [former, heir] = pairs.find(([id]) => active.some(one => one.name === id)) ?? []
-  if (former === undefined) return
-  throw new Refusal(
+  if (former === undefined) return []
+  return [
     `${heir} would get the parameters with which ${former} is active. Rename ${former} in one change, and use its name again in the next`,
-  )
+  ]
 }
 
 const pollMs = 500

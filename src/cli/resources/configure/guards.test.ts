@@ -8,7 +8,7 @@ const cib = `<cib><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
 <nodes/><resources>${trial('web')}</resources><constraints/></configuration></cib>`
 
-const { node, done, saved, refused } = operated({ beforeEach, afterEach }, cib)
+const { node, typed, done, saved, refused } = operated({ beforeEach, afterEach }, cib)
 
 test.each([
   ['resource meta web target-role=Stoped --force', 'target-role cannot be "Stoped"'],
@@ -33,4 +33,46 @@ test.each([
   const device = `<primitive class="stonith"><instance_attributes>${pair}</instance_attributes></primitive>`
   const xml = `<cib><configuration><nodes>${'<node/>'.repeat(count)}</nodes><resources>${device}</resources></configuration></cib>`
   expect(racesUndelayed(readXml(xml, 'CIB').root, given)).toBe(needs)
+})
+
+const metadata = '<resource-agent><parameters><parameter name="port"/></parameters></resource-agent>'
+const knowsPort = (): unknown =>
+  node().results.set('meta-data ocf:muster:Trial', Promise.resolve({ status: 0, code: 0, output: metadata }))
+
+test('a misspelt parameter is refused by set and by replace, and restarts nothing', async () => {
+  knowsPort()
+  await refused('resource set web prot=80', 'has no parameter prot; did you mean port?')
+  expect(await done('resource set web port=80')).toMatch(/^\+ .*port=80.*\ndone\n$/ms)
+  const misspelt = (await done('cib export')).replace('name="port"', 'name="prot"')
+  await refused(`cib replace ${saved(misspelt)}`, 'has no parameter prot')
+  await done('resource set web prot=80 --force')
+  await done('resource set web port=81')
+})
+
+test('without a terminal, a rollback deletes nothing unless it is allowed to', async () => {
+  await done('resource create db ocf:muster:Trial --wait')
+  await refused('cib rollback 0', 'this would delete db')
+  expect(await done('cib rollback 0 --dry-run')).toMatch(/^- primitive db.*To be deleted: db/ms)
+  expect(await done('cib rollback 0 --allow-delete')).toContain('Deleted: db')
+})
+
+test('a rollback ends no maintenance, stop or ban', async () => {
+  for (const line of ['resource set web port=1', 'resource ban web alpha', 'resource disable web', 'maintenance on'])
+    await done(line)
+  const { stdout, stderr } = await typed('cib rollback 0')
+  expect(stdout).toMatch(/^- .*port=1/m)
+  expect(stderr).toMatch(/the cluster stays in maintenance.*web stays disabled/s)
+  expect(await done('cib export --no-status')).toMatch(/"maintenance-mode" value="true".*"Stopped".*cli-ban-web/s)
+})
+
+test('without a terminal, a text removes neither all constraints nor the need for a ticket', async () => {
+  const bare = await done('cib show')
+  const placed = `${bare}location near web 5: alpha\n`
+  await done(`cib apply ${saved(`${placed}rsc_ticket owned shop: web\n`)}`)
+  await refused(`cib apply ${saved(placed)}`, 'this would let web run without the ticket shop')
+  await done(
+    `cib apply ${saved(`${placed}group site web\nrsc_ticket renamed shop: site\n`.replace('near web', 'near site'))}`,
+  )
+  await done(`cib apply ${saved(placed)} --allow-delete`)
+  await refused(`cib apply ${saved(bare)}`, 'this would remove all constraints')
 })

@@ -200,7 +200,7 @@ test('what agents and hooks have written stays, whatever its name', async () => 
   await done(apply(renamed))
   expect(await done('cib show')).toMatch(/www.*round=7.*generation=8.*slots=9/s)
   expect(await done(apply(renamed))).toContain('No change')
-  await done('cib rollback 3 --force')
+  await done('cib rollback 3 --force --allow-delete')
   expect(await exported()).toContain('name="leader" value="beta"')
 })
 
@@ -210,12 +210,12 @@ test('a file still deletes the utilization and the properties that a file has se
   expect(await exported()).not.toMatch(/slots|leader/)
 })
 
-test('a text that was cut off gets a warning in a script', async () => {
+test('a text that was cut off is refused in a script', async () => {
   await done(apply(`${plain}location home site 5: alpha\nrsc_defaults resource-stickiness=1\n`))
   const whole = await done('cib show')
   expect((await typed(apply(whole.replace('5:', '6:')))).stderr).toBe('')
   const { stderr } = await typed(`cib apply ${saved(whole.slice(0, whole.indexOf('location')))}`)
-  expect(stderr).toContain('warning: this removes all constraints, all properties, all resource defaults')
+  expect(stderr).toContain('this would remove all constraints, all properties, all resource defaults')
 })
 
 test('a node without quorum warns that its difference may be outdated', async () => {

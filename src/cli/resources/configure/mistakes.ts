@@ -16,7 +16,6 @@ import type { Agents } from './agents.ts'
 export interface Mistake {
   readonly at: Element
   readonly message: string
-  readonly ofParameter?: true
 }
 
 /** The mistakes that a change adds. Only the agents of changed resources are asked for their metadata. */
@@ -59,7 +58,7 @@ function checkerOf(root: Element, agents: Agents): (one: CibObject) => Promise<M
       ...unknownParameters(parametersOf(document, one), agent, metadata),
       ...missingParameters(one, given, agent, metadata),
     ]
-    return all.map(({ at, message }) => ({ at, message: `${idOf(one)}: ${message}`, ofParameter: true }))
+    return all.map(({ at, message }) => ({ at, message: `${idOf(one)}: ${message}` }))
   }
 
   return async one => [

@@ -20,25 +20,16 @@ import type { Edit } from '../../../policy/edits/tree.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import type { ResourcesStatus } from '../../../runtime/resources/status.ts'
 import type { Ask } from '../../shared/live.ts'
-import { agrees, isInteractive } from '../../shared/questions.ts'
+import { agrees } from '../../shared/questions.ts'
 import { listedSatellites } from '../added-satellites.ts'
 import { codes, Misuse, revisedText } from '../change.ts'
 import { Agents } from './agents.ts'
-import {
-  emptiedText,
-  emptiedWarning,
-  type Losses,
-  mistakeLines,
-  type ReviseOptions,
-  revise,
-  revisedBetween,
-  storedCib,
-} from './revise.ts'
+import { mistakeLines } from './guards.ts'
+import { type ReviseOptions, revise, revisedBetween, storedCib } from './revise.ts'
 
 export interface TextOptions extends ReviseOptions {
   readonly showSecrets?: boolean
   readonly epoch?: number
-  readonly allowDelete?: boolean
 }
 
 const secretsOf = ({ showSecrets }: TextOptions): Secrets => (showSecrets ? 'shown' : 'masked')
@@ -76,7 +67,7 @@ export async function apply(node: Ask, options: TextOptions, file: string): Prom
     edit: await applying(node, file, 'file', options),
     file: nameOf(file),
   }
-  return revise(node, { ...revision, confirm: confirming(options) }, options)
+  return revise(node, { ...revision, needsConsent: true }, options)
 }
 
 /** The edited file is kept unless it has been applied. */
@@ -101,7 +92,7 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
     throw new Refusal(`the editor (${editor}) has failed, so nothing was changed`)
   try {
     const revision = { summary: 'edit', edit: await applying(node, file, 'edit', options), base: opened, file }
-    return await revise(node, { ...revision, confirm: confirming(options) }, options)
+    return await revise(node, { ...revision, needsConsent: true }, options)
   } catch (error) {
     const isCorrectable = error instanceof Refusal || error instanceof Misuse
     if (!isCorrectable || !(await agrees(`${error.message}\nEdit it again?`))) throw error
@@ -139,16 +130,5 @@ function positioned<T>(file: string, read: () => T): T {
     throw error instanceof ParseError
       ? new Misuse(`${nameOf(file)}:${error.at.line}:${error.at.column}: ${error.message}`)
       : error
-  }
-}
-
-function confirming({ allowDelete }: TextOptions): (losses: Losses) => Promise<void> {
-  return async ({ deleted, emptied }) => {
-    if (deleted.length > 0 && !allowDelete && !(await agrees(`Stop and delete ${deleted.join(', ')}?`)))
-      throw new Refusal(`this would delete ${deleted.join(', ')}. Nothing was changed; to agree, use --allow-delete`)
-    if (emptied.length === 0) return
-    if (allowDelete || !isInteractive()) process.stderr.write(emptiedWarning(emptied))
-    else if (!(await agrees(`Remove ${emptiedText(emptied)}?`)))
-      throw new Refusal(`this would remove ${emptiedText(emptied)}. Nothing was changed`)
   }
 }

@@ -81,7 +81,14 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     const possible = supportedAction(action, traits?.abilities.actions.has('reboot') ?? null)
     return runFenceAgent(
       agent,
-      { action: possible, parameters, timeout, target, declared: traits?.parameters, revoked },
+      {
+        action: possible,
+        parameters,
+        timeout,
+        target,
+        declared: traits && new Set(traits.abilities.parameters),
+        revoked,
+      },
       control,
     )
   }

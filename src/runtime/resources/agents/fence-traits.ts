@@ -7,7 +7,6 @@ import { type RunControl, runProgram } from './program.ts'
 /** The parts of a fence agent's metadata that affect how it is called. */
 export interface FenceTraits {
   readonly abilities: Abilities
-  readonly parameters: ReadonlySet<string>
 }
 
 type Attributes = ReadonlyMap<string, string>
@@ -33,8 +32,8 @@ export function traitsIn(metadata: string): FenceTraits {
       actions: setOf(namesOf(actions)),
       automatic: marked('automatic', 'required'),
       onTarget: marked('on_target'),
+      parameters: setOf(namesOf(elementsIn(markup, 'parameter'))),
     }),
-    parameters: new Set(namesOf(elementsIn(markup, 'parameter'))),
   }
 }
 

@@ -1,32 +1,27 @@
 import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/messages.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
-import { newMaskErrors } from '../../../formats/cib/crm/masks.ts'
 import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { keepingLabels } from '../../../policy/edits/authorship.ts'
 import { clusterDelta, sourceDelta } from '../../../spec-loader/externs/cib-delta.ts'
 import type { Failure } from '../../protocol/errors.ts'
 import { printable } from '../agents/results.ts'
-import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
 import { type ResourceContext, seconds } from '../context.ts'
-import { unfencingWarnings } from '../fence-coverage.ts'
+import { readingMetadata } from '../fencing.ts'
 import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { withNodesOf } from '../node-names.ts'
 import { slowMembersMs } from '../patience.ts'
 import type { CostCheck } from '../planning/plan-cost.ts'
-import { listedSatellites, namedSatellites, whyNotRemoved } from '../remote/nodes.ts'
+import { listedSatellites, namedSatellites } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
-import { deletionWarnings } from '../safeguards.ts'
-import { lostBanWarnings } from './changes.ts'
-import { enabledUnits } from './enabled-units.ts'
 import { epochOf, exported, storable } from './export.ts'
+import { passGuards, type Strictness } from './guards.ts'
 import { reloadsBetween } from './reloads.ts'
 import { shownEpochs } from './shown-epochs.ts'
-import { repeatedValueWarnings } from './unique-values.ts'
 
 /** `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
 export type Refused = Failure & { readonly incomplete?: true }
@@ -36,28 +31,21 @@ export type EditResult =
 
 export type Preview = {
   readonly xml: string
+  /** The CIB that the change was applied to. */
+  readonly base: string
   readonly epoch: number
   readonly warnings: readonly string[]
   /** The resources whose agents can reload the changed parameters. */
   readonly reloads: readonly string[]
 }
 
-export interface EditRequest {
+export interface EditRequest extends Strictness {
   /** For the history and the log, so without values that may be secret. */
   readonly summary: string
   /** The change is refused as stale unless the CIB has this epoch. */
   readonly epoch?: number | undefined
   /** Receives the exported CIB, and is called again after a conflicting write. If it returns its argument, no revision is made. */
   readonly change: (root: Element) => Element | Refused
-  /**
-   * Set if the operator replaces the whole CIB. The conflicting CIBs that were preserved then count as resolved, and unsupported features
-   * are refused even if the current CIB has them.
-   */
-  readonly whole?: boolean
-  /** Refuses a change that introduces an agent which this node lacks. By default that is only a warning. */
-  readonly checkAgents?: boolean | undefined
-  /** The cluster has run this version before, so what a stored CIB may have is only a warning. */
-  readonly restores?: boolean
   /** A plan that takes too long is only a warning. */
   readonly acceptsCost?: boolean
 }
@@ -100,40 +88,27 @@ export function createEditor(
   const configuration = () => epochs.show(machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration)
   let queue: Promise<unknown> = Promise.resolve()
   let count = 0
-  const metadataOf = agentMetadata(executor)
+  const [metadataOf, abilitiesOf] = [agentMetadata(executor), readingMetadata(executor)]
 
-  function propose(before: Configuration, { change, whole = false, checkAgents, restores = false }: EditRequest) {
+  function propose(before: Configuration, { change, whole = false, restores = false }: EditRequest) {
     const root = exported(before)
     const changed = change(root)
     if ('error' in changed) return changed
     const result = whole ? keepingLabels(root, changed) : changed
-    if (result === root) return { ...unchanged, result }
-    const masks = restores ? [] : newMaskErrors(root, result)
-    if (masks.length > 0) return { error: masks.join('\n') }
+    if (result === root) return { ...unchanged, root, result }
     const isListed = listedSatellites(node, state())
     const made = replacementOf(printVerbatim(storable(result)), cluster(), members(!whole), system.installedTools?.(), {
       tree: result,
       previous: root,
-      lenient: !whole,
+      lenient: true,
       stored: restores,
       satellites: namedSatellites(node, state()),
       isListed: id => isListed(id) || before.cluster.hosts.has(id),
     })
     if ('error' in made) return made
-    const obstacle = whyNotRemoved(cluster(), made.cluster)
-    if (obstacle !== undefined) return { error: obstacle }
-    const missing = missingAgents(before.cluster, made.cluster, executor)
-    if (checkAgents && missing.length > 0)
-      return {
-        error: [...missing, 'Correct the name or install the agent. If only other nodes need it, use --force'].join(
-          '\n',
-        ),
-      }
-    const abandoned = deletionWarnings(machineState(node, state(), 'Controller'), made.cluster)
-    const warnings = [...made.warnings, ...missing, ...abandoned, ...(whole ? lostBanWarnings(root, result) : [])]
     const delta = clusterDelta(ClusterShape, before.cluster, made.cluster)
     const undo = sourceDelta(made.cluster.source, before.cluster.source)
-    return { ...made, warnings, result, content: rec({ kind: 'Delta', ...delta }), undo }
+    return { ...made, root, result, content: rec({ kind: 'Delta', ...delta }), undo }
   }
 
   /** Compiling, trying and applying a large CIB each delay the Totem token. The pause lets it circulate in between. */
@@ -151,19 +126,24 @@ export function createEditor(
     const made = propose(before, request)
     await pause()
     if (!('cluster' in made)) return made
-    const enabled = await enabledUnits(before.cluster, made.cluster, executor)
-    if (enabled.length > 0) return { error: enabled.join('\n') }
+    const old = new Set(before.cluster.cib.resources.items.map(one => one.name))
+    const passed = await passGuards({
+      before: cluster(),
+      after: made.cluster,
+      root: made.root,
+      result: made.result,
+      isChanged: name => !old.has(name) || made.changed.has(name),
+      request,
+      controller: machineState(node, state(), 'Controller'),
+      executor,
+      abilitiesOf,
+      metadataOf,
+    })
+    if ('error' in passed) return passed
     const cost = (await checkCost?.(made.cluster.cib, before.cluster.cib)) ?? { warnings: [] }
     await pause()
     if ('error' in cost && !request.restores && !request.acceptsCost) return cost
-    const old = new Set(before.cluster.cib.resources.items.map(one => one.name))
-    const isChanged = (name: string): boolean => !old.has(name) || made.changed.has(name)
-    const warnings = [
-      ...made.warnings,
-      ...('error' in cost ? [cost.error] : cost.warnings),
-      ...unfencingWarnings(cluster(), made.cluster, isChanged),
-      ...(await repeatedValueWarnings(made.cluster, isChanged, metadataOf)),
-    ]
+    const warnings = [...made.warnings, ...passed.warnings, ...('error' in cost ? [cost.error] : cost.warnings)]
     return { ...made, warnings }
   }
 
@@ -227,7 +207,7 @@ export function createEditor(
       if ('error' in made) return made
       const reloads = 'cluster' in made ? await reloadsBetween(cluster(), made.cluster, made.changed, metadataOf) : []
       const root = 'cluster' in made ? withNodesFrom(made.cluster, made.result) : made.result
-      return { xml: printVerbatim(root), epoch, warnings: made.warnings, reloads }
+      return { xml: printVerbatim(root), base: printVerbatim(made.root), epoch, warnings: made.warnings, reloads }
     },
     edit: request => {
       const submitted = clock.now()
@@ -260,23 +240,4 @@ function renumbered(cluster: Cluster): typeof unchanged {
   const content = rec({ kind: 'Delta', ...clusterDelta(ClusterShape, cluster, cluster) })
   const undo = sourceDelta(cluster.source, cluster.source)
   return { ...unchanged, content, undo }
-}
-
-const maxNamed = 10
-
-/** Returns a warning for each primitive that is new or has a new agent, if this node lacks the agent. */
-function missingAgents(before: Cluster, after: Cluster, { whyMissing }: Executor): readonly string[] {
-  const old = new Map(before.cib.resources.items.map(one => [one.name, one]))
-  const found = after.cib.resources.items.flatMap(({ sort, name, class: standard, provider, type }) => {
-    const was = old.get(name)
-    if (sort !== 'Primitive' || (was?.class === standard && was.provider === provider && was.type === type)) return []
-    const why = whyMissing?.({ standard, provider, type })
-    return why === undefined ? [] : printable(`the agent of ${name} is not installed on this node: ${why}`)
-  })
-  if (found.length === 0) return []
-  return [
-    ...found.slice(0, maxNamed),
-    ...(found.length > maxNamed ? [`the same goes for ${found.length - maxNamed} more resources`] : []),
-    'without its agent a resource can neither start nor stop, and a failed stop gets the node fenced',
-  ]
 }

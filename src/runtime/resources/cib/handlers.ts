@@ -3,10 +3,11 @@ import { withFittingSchema } from '../../../formats/cib/schema/versions.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { type Author, withOverridesRecorded } from '../../../policy/edits/authorship.ts'
-import { exposedCopies } from '../../../policy/edits/kept-bans.ts'
+import { withClusterHoldsOf, withHoldsOf } from '../../../policy/edits/restored-holds.ts'
 import { asWrittenBy } from '../../../policy/edits/running-state.ts'
 import { findNode } from '../../../policy/edits/tree.ts'
 import { type SectionPair, withPair } from '../../../policy/edits/values.ts'
+import { WrongRequest } from '../../../policy/wrong-request.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { nameIn } from '../cluster.ts'
 import type { RequestsOptions } from '../requests.ts'
@@ -27,6 +28,9 @@ export type CibHistory = {
     readonly summary: string
   }[]
 }
+
+const notRolledBack =
+  "node attributes (standby too), agents' replication properties and DRBD's bans are not rolled back"
 
 /** Handles the `cib` and `cib-…` requests of the control socket. */
 export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOptions, 'node' | 'state'>): Handlers {
@@ -70,17 +74,23 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     'cib-rollback': async ({ to, epoch, dryRun, checkAgents, summary = `rollback to epoch ${to}` }) => {
       const old = exportedAt(configuration(), to)
       if ('error' in old) return old
+      let notes: string[] = []
       const change: EditRequest['change'] = root => {
-        const next = withFittingSchema(rolledBack(root, old))
-        const [exposed] = exposedCopies(root, next)
-        // A client sets `checkAgents` unless the operator has given `--force`.
-        return exposed && checkAgents ? { error: exposed.message } : next
+        const restored = rolledBack(root, old)
+        notes = diffOf(old, restored).children.length > 0 ? [notRolledBack] : []
+        const next = withFittingSchema(restored)
+        try {
+          return withHoldsOf(root, next, { note: note => void notes.push(note) })
+        } catch (error) {
+          if (!(error instanceof WrongRequest)) throw error
+          // A client sets `checkAgents` unless the operator has given `--force`.
+          return checkAgents ? { error: error.message } : withClusterHoldsOf(root, next, {})
+        }
       }
       const result = await submit(dryRun, { summary, epoch, checkAgents, restores: true, change })
-      if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
-      const warning =
-        "node attributes (standby too), agents' replication properties and DRBD's bans are not rolled back"
-      return { ...result, warnings: [...(result.warnings ?? []), warning] }
+      return 'error' in result || notes.length === 0
+        ? result
+        : { ...result, warnings: [...(result.warnings ?? []), ...notes] }
     },
   }
 }
