@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/cluster/edits.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { append, emptyMap, get, merge, take } from '../../src/core/ops.ts'
+import { alter, append, concat, drop, emptyMap, external, get, merge, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
@@ -10,7 +10,7 @@ import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 /** Compare-and-swap edits of the configuration, and the log of the edits that were applied. */
 
 const file = 'spec/cluster/edits.mu'
-const { int } = partialOps(file)
+const { int, itemAt } = partialOps(file)
 
 export type Content =
   | Rec & { readonly kind: 'Unchanged' }
@@ -133,22 +133,58 @@ export const longestHistory: number = 100
 
 export const mostHistoryBytes: number = 1000000
 
+/**
+ * The summary of the values that agents write all the time, such as promotion scores. A rollback leaves those alone.
+ */
+export const routineSummary: string = 'values that agents have written'
+
 export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
   const receipt = get(log.receipts, origin)
   if (receipt !== null) return receipt.token === edit.token
   return false
 }
 
+export function isRoutine(entry: HistoryEntry): boolean {
+  return entry.remark.summary === routineSummary
+}
+
+/** The description that undoes both edits, of which `later` directly follows `earlier`. */
+export function joined(later: EditDescription, earlier: EditDescription): EditDescription {
+  return external('cluster/edits.joined', later, earlier)
+}
+
 /**
- * Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
+ * Puts an entry in front. Of a run of routine edits only the first and the latest have an entry, which show the epochs that it spans.
+ */
+export function withEntry(history: List<HistoryEntry>, entry: HistoryEntry): List<HistoryEntry> {
+  return isRoutine(entry) &&
+    size(history) >= 2 &&
+    isRoutine(itemAt(history, 0, '56:60')) &&
+    isRoutine(itemAt(history, 1, '56:86'))
+    ? concat(
+        List.of<HistoryEntry>(alter(entry, { remark: joined(entry.remark, itemAt(history, 0, '57:53').remark) })),
+        drop(history, 1),
+      )
+    : concat(List.of<HistoryEntry>(entry), history)
+}
+
+/**
+ * Adds an edit to the log, and trims the history, in which routine edits do not count. The newest entry is kept whatever its size, so
+ * the last edit can always be undone.
  */
 export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
-  let history: List<HistoryEntry> = List.of<HistoryEntry>(HistoryEntry$({ epoch, origin, remark: edit.remark }))
+  let history: List<HistoryEntry> = List.of<HistoryEntry>()
   let bytes: number = 0
-  for (const entry of take(log.history, int(longestHistory - 1, '51:34')).items) {
-    bytes = int(bytes + entry.remark.bytes, '52:14')
-    if (bytes <= mostHistoryBytes) {
+  let counted: number = 0
+  for (const entry of withEntry(log.history, HistoryEntry$({ epoch, origin, remark: edit.remark })).items) {
+    if (size(history) !== 0) {
+      bytes = int(bytes + entry.remark.bytes, '67:33')
+    }
+    if (counted < longestHistory && bytes <= mostHistoryBytes) {
       history = append(history, entry)
+    }
+    if (!isRoutine(entry)) {
+      counted = int(counted + 1, '69:42')
     }
   }
   return EditLog$({

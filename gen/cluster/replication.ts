@@ -69,6 +69,7 @@ import {
   verdictOn,
   votesIn,
 } from '../cluster/authority.ts'
+import { type EditDecided, EditDecidedShape } from '../cluster/edit-turns.ts'
 import { type Content, type Edit, noEdits, tookEffect, withEditLogged } from '../cluster/edits.ts'
 import {
   type Naming,
@@ -460,6 +461,7 @@ const SaveCib$ = maker<SaveCib>('kind', 'stored')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
 const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
+const EditDecided$ = maker<EditDecided>('kind', 'origin', 'isStale')
 const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
 const Stale$ = maker<Stale>('kind', 'id')
 const Acknowledged$ = maker<Acknowledged>('kind', 'revision', 'unstored')
@@ -481,13 +483,13 @@ export function digestOf(source: string): string {
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '111:13')
+    const h = valueAt(cluster.hosts, n, '112:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '112:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '113:5'), {
             permanent: concat(
               List.of<NameValueSet>(
                 NameValueSet$({
@@ -495,10 +497,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '113:84').permanent,
+              itemAt(cluster.cib.nodes, h, '114:84').permanent,
             ),
           }),
-          '112:5',
+          '113:5',
         ),
       }),
     })
@@ -622,11 +624,11 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 77, column: 8, text: 'recordedNames != {}' },
-  /* 1 */ { kind: 'assign', file, line: 79, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
-  /* 2 */ { kind: 'assign', file, line: 80, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
-  /* 3 */ { kind: 'assign', file, line: 81, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 4 */ { kind: 'assign', file, line: 82, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'if', file, line: 78, column: 8, text: 'recordedNames != {}' },
+  /* 1 */ { kind: 'assign', file, line: 80, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
+  /* 2 */ { kind: 'assign', file, line: 81, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
+  /* 3 */ { kind: 'assign', file, line: 82, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 4 */ { kind: 'assign', file, line: 83, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -937,8 +939,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { state } = x
-  if (!x.asked(153, !same(tally, state.ringVotes))) return x.refuse(153) // no request depends on it
-  state.ringVotes = x.wrote(154, tally)
+  if (!x.asked(154, !same(tally, state.ringVotes))) return x.refuse(154) // no request depends on it
+  state.ringVotes = x.wrote(155, tally)
   recountDisks(x)
 }
 
@@ -946,12 +948,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(155, now !== state.diskCondition)) return x.refuse(155) // the value is unchanged
-  state.diskCondition = x.wrote(156, now)
-  if (x.asked(157, size(state.replicas) !== 0)) {
+  if (!x.asked(156, now !== state.diskCondition)) return x.refuse(156) // the value is unchanged
+  state.diskCondition = x.wrote(157, now)
+  if (x.asked(158, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(158, !full && state.phase === 'Accepting')) {
+  if (x.asked(159, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -962,26 +964,26 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
  */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(159, same(request.ring, state.synced))) return x.refuse(159) // the input is from an earlier ring
+  if (!x.asked(160, same(request.ring, state.synced))) return x.refuse(160) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(160, stored)
+  state.home = x.wrote(161, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(161, kept)
+  state.keptNames = x.wrote(162, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  state.hasQuorum = x.wrote(162, quorate)
+  state.hasQuorum = x.wrote(163, quorate)
   recordUse(x)
 }
 
@@ -989,7 +991,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    163,
+    164,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -998,7 +1000,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(164, now)
+  state.description = x.wrote(165, now)
   keepNames(
     x,
     keepPairs(
@@ -1008,7 +1010,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )
   confirmHome(x)
   if (x.asked(
-    165,
+    166,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
   )) {
@@ -1019,18 +1021,18 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (x.asked(166, state.phase === 'Accepting')) {
+  if (x.asked(167, state.phase === 'Accepting')) {
     noteAwake(x, roster.awake)
   }
-  if (!x.asked(167, state.description !== null)) return x.refuse(167) // names are taken as given
-  state.presumed = x.wrote(168, keepKeys(state.presumed, roster.awake))
+  if (!x.asked(168, state.description !== null)) return x.refuse(168) // names are taken as given
+  state.presumed = x.wrote(169, keepKeys(state.presumed, roster.awake))
   state.witnessed = x.wrote(
-    169,
+    170,
     keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
   )
-  if (x.asked(170, roster.quorate && roster.started)) {
-    state.established = x.wrote(171, true)
-    state.witnessed = x.wrote(172, merge(state.witnessed, state.presumed))
+  if (x.asked(171, roster.quorate && roster.started)) {
+    state.established = x.wrote(172, true)
+    state.witnessed = x.wrote(173, merge(state.witnessed, state.presumed))
   }
   confirmHome(x)
 }
@@ -1039,7 +1041,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(173, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(173)
+  if (!x.asked(174, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(174)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1060,8 +1062,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { state } = x
-  if (x.asked(174, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(175, alter(commit, { restored: true }))
+  if (x.asked(175, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(176, alter(commit, { restored: true }))
   }
 }
 
@@ -1069,12 +1071,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(176, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(176)
+  if (!x.asked(177, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(177)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(177, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(178, drop(state.unsavedRevocations, 1))
+      if (x.asked(178, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(179, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1086,9 +1088,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(179, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(180, drop(state.unsavedRevisions, 1))
-        if (x.asked(181, stored)) {
+      if (x.asked(180, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(181, drop(state.unsavedRevisions, 1))
+        if (x.asked(182, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1105,7 +1107,7 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
 /** spec/cluster/replication/claims.mu */
 function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: HeirsFound): void {
   const { state } = x
-  if (x.asked(182, !state.lacksState && !older(revision(x), least2))) {
+  if (x.asked(183, !state.lacksState && !older(revision(x), least2))) {
     setHeirs(x, found)
   }
 }
@@ -1116,41 +1118,41 @@ function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: Hei
  */
 function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): void {
   const { state } = x
-  if (!x.asked(183, state.ringVotes !== null)) return x.refuse(183) // the ring waits for no absent node
+  if (!x.asked(184, state.ringVotes !== null)) return x.refuse(184) // the ring waits for no absent node
   const tally = state.ringVotes
   if (tally !== null) {
     // the ring waits for no absent node
     if (!x.asked(
-      184,
+      185,
       state.hasChosen && (!state.ringVerdict.hasNewest || state.ringVerdict.isContested),
-    )) return x.refuse(184)
+    )) return x.refuse(185)
     // the operator still expects other nodes
     if (!x.asked(
-      185,
+      186,
       expected === tally.total ||
         expected > tally.total &&
           expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:129:79'), tally.expected),
-    )) return x.refuse(185)
+    )) return x.refuse(186)
     x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
   } else {}
 }
 
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(186, stored !== null)) return x.refuse(186) // no CIB is stored, so the initial one applies
+  if (!x.asked(187, stored !== null)) return x.refuse(187) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(187, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(188, stored.discarded)
+    state.loaded = x.wrote(188, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(189, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(189, size(state.loaded) === 0)) return x.refuse(189) // a stored CIB was loaded
-  state.lacksState = x.wrote(190, true)
+  if (!x.asked(190, size(state.loaded) === 0)) return x.refuse(190) // a stored CIB was loaded
+  state.lacksState = x.wrote(191, true)
   state.loaded = x.wrote(
-    191,
+    192,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1165,28 +1167,28 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(192, 'Syncing')
+  x.become(193, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(193, 'Syncing')
-  state.synced = x.wrote(194, ring)
-  state.replicas = x.wrote(195, members)
-  state.offers = x.wrote(196, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(197, emptyMap<NodeId, string>())
-  state.claims = x.wrote(198, emptyMap<NodeId, Claim>())
-  state.ringVerdict = x.wrote(199, unchallenged)
-  state.conflicts = x.wrote(200, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(201, emptyMap<NodeId, DiskCondition>())
+  x.become(194, 'Syncing')
+  state.synced = x.wrote(195, ring)
+  state.replicas = x.wrote(196, members)
+  state.offers = x.wrote(197, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(198, emptyMap<NodeId, string>())
+  state.claims = x.wrote(199, emptyMap<NodeId, Claim>())
+  state.ringVerdict = x.wrote(200, unchallenged)
+  state.conflicts = x.wrote(201, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(202, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(202, isPerishable(p.order))) {
+    if (x.asked(203, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        203,
+        204,
         put(
           state.pending,
           id,
@@ -1205,11 +1207,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(204, same(ring, state.synced))) return x.refuse(204) // the input is from an earlier ring
-  if (x.asked(205, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(205, same(ring, state.synced))) return x.refuse(205) // the input is from an earlier ring
+  if (x.asked(206, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(206, config.comparesDigests)) {
+  if (x.asked(207, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1235,55 +1237,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(207, same(ring, state.synced))) {
-        state.digests = x.wrote(208, put(state.digests, from2, digest))
+      if (x.asked(208, same(ring, state.synced))) {
+        state.digests = x.wrote(209, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(209, same(ring2, state.synced))) {
+      if (x.asked(210, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          210,
+          211,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(211, subset(state.replicas, keysOf(state.offers)))) return x.refuse(211)
-        state.protocol = x.wrote(212, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
+        if (!x.asked(212, subset(state.replicas, keysOf(state.offers)))) return x.refuse(212)
+        state.protocol = x.wrote(213, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '257:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(213, state.protocol >= oldestProtocol)) return x.refuse(213)
+        if (!x.asked(214, state.protocol >= oldestProtocol)) return x.refuse(214)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(214, admitted && allHaveIt(x))) {
+        if (x.asked(215, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), self)
-        } else if (x.asked(215, admitted && self === newest(x))) {
+        } else if (x.asked(216, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(216, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(217, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(217, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(218, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(218, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(219, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, from2)
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(219, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(220, false)
+      if (x.asked(220, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(221, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, null)
         break matched
@@ -1291,75 +1293,75 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'Claimed') {
       const { ring: ring6, claim } = msg
-      if (x.asked(221, same(ring6, state.synced))) {
-        state.claims = x.wrote(222, put(state.claims, from2, claim))
+      if (x.asked(222, same(ring6, state.synced))) {
+        state.claims = x.wrote(223, put(state.claims, from2, claim))
         break matched
       }
     }
     if (msg.kind === 'WaitOverridden') {
       const { ring: ring7 } = msg
-      if (x.asked(223, same(ring7, state.synced))) {
+      if (x.asked(224, same(ring7, state.synced))) {
         overrideWait(x, from2)
         break matched
       }
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring8, commit: theirs3 } = msg
-      if (x.asked(224, same(ring8, state.synced))) {
-        state.commitOffers = x.wrote(225, put(state.commitOffers, from2, theirs3))
+      if (x.asked(225, same(ring8, state.synced))) {
+        state.commitOffers = x.wrote(226, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
       const { ring: ring9 } = msg
-      if (x.asked(226, same(ring9, state.synced))) {
-        state.inUse = x.wrote(227, union(state.inUse, setOf<NodeId>([from2])))
+      if (x.asked(227, same(ring9, state.synced))) {
+        state.inUse = x.wrote(228, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring10, revision: theirs4 } = msg
-      if (x.asked(228, same(ring10, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(229, same(ring10, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(229, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(230, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order } = msg
-      if (x.asked(230, state.phase === 'Accepting')) {
+      if (x.asked(231, state.phase === 'Accepting')) {
         apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(231, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(232, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
       const { ring: ring11, asker: asker2, id: id3 } = msg
-      if (x.asked(232, isOwnRequest(x, ring11, asker2, id3))) {
+      if (x.asked(233, isOwnRequest(x, ring11, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring12, asker: asker3, id: id4 } = msg
-      if (x.asked(233, isOwnRequest(x, ring12, asker3, id4))) {
+      if (x.asked(234, isOwnRequest(x, ring12, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
       const { ring: ring13, condition } = msg
-      if (x.asked(234, same(ring13, state.synced))) {
+      if (x.asked(235, same(ring13, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1374,36 +1376,36 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(235, state.phase === 'Syncing')) {
+  if (x.asked(236, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
   const hadAuthority = mayAct(x)
-  x.become(236, 'Accepting')
-  state.writable = x.wrote(237, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
-  if (x.asked(238, state.writable)) {
-    state.served = x.wrote(239, true)
+  x.become(237, 'Accepting')
+  state.writable = x.wrote(238, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  if (x.asked(239, state.writable)) {
+    state.served = x.wrote(240, true)
   }
   noteAuthority(x, hadAuthority)
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(240, !has(keysOf(state.pending), id))) return x.refuse(240) // the request is already pending
-  if (x.asked(241, same(order, RequestShutdown$({ kind: 'Retire' })))) {
-    state.isLeaving = x.wrote(242, true)
-    state.isWitness = x.wrote(243, false)
-    if (x.asked(244, state.wantsCib)) {
+  if (!x.asked(241, !has(keysOf(state.pending), id))) return x.refuse(241) // the request is already pending
+  if (x.asked(242, same(order, RequestShutdown$({ kind: 'Retire' })))) {
+    state.isLeaving = x.wrote(243, true)
+    state.isWitness = x.wrote(244, false)
+    if (x.asked(245, state.wantsCib)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   }
-  if (x.asked(245, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(246, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    246,
+    247,
     put(
       state.pending,
       id,
@@ -1420,16 +1422,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(247, state.phase === 'Accepting')) {
+  if (x.asked(248, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(248, isPerishable(order))) {
+  } else if (x.asked(249, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(249, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(250, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -2237,7 +2239,7 @@ function resumeRequests(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(120, !hasRivals(x))) return // nothing changes until they are down
   for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
-    state.pending = x.wrote(121, put(state.pending, id2, alter(valueAt(state.pending, id2, '315:7'), { held: false })))
+    state.pending = x.wrote(121, put(state.pending, id2, alter(valueAt(state.pending, id2, '316:7'), { held: false })))
     submit(x, id2)
   }
   if (!x.asked(122, state.writable)) return // nothing changes without quorum
@@ -2258,7 +2260,7 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '348:52').order, base: 0 }),
+    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '349:52').order, base: 0 }),
   }))
 }
 
@@ -2267,7 +2269,7 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   const { self, state } = x
   if (x.asked(124, order.kind === 'Revise' && hasRivals(x))) {
     if (x.asked(125, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(126, put(state.pending, id, alter(valueAt(state.pending, id, '355:49'), { held: true })))
+      state.pending = x.wrote(126, put(state.pending, id, alter(valueAt(state.pending, id, '356:49'), { held: true })))
     }
     return
   }
@@ -2295,34 +2297,37 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
       break matched
     }
   }
-  if (x.asked(130, allowed)) {
+  if (x.asked(130, order.kind === 'Revise')) {
+    x.emit(EditDecided$({ kind: 'EditDecided', origin: from2, isStale: !accepted }))
+  }
+  if (x.asked(131, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(131, from2 === self && has(keysOf(state.pending), id))) return
-  state.pending = x.wrote(
-    132,
-    put(state.pending, id, alter(valueAt(state.pending, id, '368:5'), { waiting: state.replicas })),
-  )
+  if (!x.asked(132, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     133,
-    put(state.pending, id, alter(valueAt(state.pending, id, '369:5'), { needsDisks: mustBeStored(x, order) })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { waiting: state.replicas })),
   )
-  if (x.asked(134, order.kind === 'Revise')) {
+  state.pending = x.wrote(
+    134,
+    put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { needsDisks: mustBeStored(x, order) })),
+  )
+  if (x.asked(135, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      135,
-      put(state.pending, id, alter(valueAt(state.pending, id, '370:29'), { revision: revision(x) })),
+      136,
+      put(state.pending, id, alter(valueAt(state.pending, id, '372:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    136,
-    put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { refused: !accepted })),
+    137,
+    put(state.pending, id, alter(valueAt(state.pending, id, '373:5'), { refused: !accepted })),
   )
-  if (x.asked(137, !accepted && !valueAt(state.pending, id, '374:29').repeated)) {
+  if (x.asked(138, !accepted && !valueAt(state.pending, id, '376:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(138, !allowed)) {
+  if (x.asked(139, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2333,27 +2338,27 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(139, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(140, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(140, size(results) === 0)) {
+  if (x.asked(141, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(141, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(142, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(142, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(143, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(143, edit.resolves)) {
+  if (x.asked(144, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '402:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '404:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2369,7 +2374,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(144, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(145, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2379,14 +2384,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(145, valueAt(state.pending, id, '424:10').waiting !== null)) return
+  if (!x.asked(146, valueAt(state.pending, id, '426:10').waiting !== null)) return
   state.pending = x.wrote(
-    146,
+    147,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '425:5'), {
-        waiting: without(valueAt(state.pending, id, '425:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '427:5'), {
+        waiting: without(valueAt(state.pending, id, '427:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2395,9 +2400,9 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '429:15')
+  const one = valueAt(state.pending, id, '431:15')
   if (x.asked(
-    147,
+    148,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2407,19 +2412,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '437:32').refused
-  if (x.asked(148, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '439:32').refused
+  if (x.asked(149, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '439:11').revision
+  const made = valueAt(state.pending, id, '441:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(149, done2 && made.epoch > 0)) {
+      if (x.asked(150, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '442:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '442:61').storedBy)
+          unstored: valueAt(state.pending, id, '444:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '444:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2430,14 +2435,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(150, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(151, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(151, List.of<Configuration>())
-  state.conflicts = x.wrote(152, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(152, List.of<Configuration>())
+  state.conflicts = x.wrote(153, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2777,11 +2782,11 @@ function overruled({ state }: ReplicatorReading): SortedSet<NodeId> {
 }
 
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '184:39')
+  return itemAt(state.loaded, 0, '185:39')
 }
 
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '185:29').lineage, 0, '185:29')
+  return itemAt(itemAt(state.loaded, 0, '186:29').lineage, 0, '186:29')
 }
 
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
@@ -2795,7 +2800,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '450:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '452:55') })
 }
 
 /**
@@ -2942,138 +2947,139 @@ const sitesOfReplicator: readonly Site[] = [
   /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
   /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
   /* 117 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
-  /* 118 */ { kind: 'assign', file, line: 210, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 119 */ { kind: 'if', file, line: 212, column: 8, text: 'phase == Accepting' },
-  /* 120 */ { kind: 'when', file, line: 313, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
-  /* 121 */ { kind: 'assign', file, line: 315, column: 7, text: 'pending[id].held := false', field: 'pending' },
-  /* 122 */ { kind: 'when', file, line: 318, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
-  /* 123 */ { kind: 'if', file, line: 320, column: 8, text: 'revision().ring.seq == 0' },
-  /* 124 */ { kind: 'if', file, line: 354, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 125 */ { kind: 'if', file, line: 355, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 126 */ { kind: 'assign', file, line: 355, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 127 */ { kind: 'where', file, line: 361, column: 26, text: 'allowed' },
-  /* 128 */ { kind: 'where', file, line: 363, column: 38, text: 'not granted' },
-  /* 129 */ { kind: 'if', file, line: 364, column: 15, text: 'allowed' },
-  /* 130 */ { kind: 'if', file, line: 366, column: 8, text: 'allowed' },
-  /* 131 */ { kind: 'when', file, line: 367, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 132 */ { kind: 'assign', file, line: 368, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 133 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 134 */ { kind: 'if', file, line: 370, column: 8, text: 'order is Revise(_)' },
-  /* 135 */ { kind: 'assign', file, line: 370, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 136 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 137 */ { kind: 'if', file, line: 374, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 138 */ { kind: 'if', file, line: 378, column: 8, text: 'not allowed' },
-  /* 139 */ { kind: 'if', file, line: 384, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 140 */ { kind: 'if', file, line: 389, column: 8, text: 'results == []' },
-  /* 141 */ { kind: 'if', file, line: 393, column: 8, text: 'edit.content == Unchanged' },
-  /* 142 */ { kind: 'if', file, line: 396, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 143 */ { kind: 'if', file, line: 399, column: 8, text: 'edit.resolves' },
-  /* 144 */ { kind: 'when', file, line: 416, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 145 */ { kind: 'when', file, line: 424, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 146 */ { kind: 'assign', file, line: 425, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 147 */ { kind: 'if', file, line: 430, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 148 */ { kind: 'if', file, line: 438, column: 8, text: 'decided and not done' },
-  /* 149 */ { kind: 'where', file, line: 440, column: 24, text: 'done and made.epoch > 0' },
-  /* 150 */ { kind: 'assign', file, line: 446, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 151 */ { kind: 'assign', file, line: 461, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 152 */ { kind: 'assign', file, line: 462, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 173 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
-  /* 176 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 177 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 179 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 184 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
-  /* 186 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 187 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 188 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 189 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 190 */ { kind: 'assign', file, line: 195, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 191 */ { kind: 'assign', file, line: 196, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 192 */ { kind: 'assign', file, line: 217, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 193 */ { kind: 'assign', file, line: 219, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 194 */ { kind: 'assign', file, line: 220, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 195 */ { kind: 'assign', file, line: 221, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 196 */ { kind: 'assign', file, line: 222, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 197 */ { kind: 'assign', file, line: 223, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 198 */ { kind: 'assign', file, line: 224, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 199 */ { kind: 'assign', file, line: 225, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 200 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 201 */ { kind: 'assign', file, line: 227, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 202 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
-  /* 203 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
-  /* 204 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 205 */ { kind: 'if', file, line: 240, column: 8, text: 'diskCondition != Healthy' },
-  /* 206 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
-  /* 207 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
-  /* 208 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 209 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
-  /* 210 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 211 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 212 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 213 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 214 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
-  /* 215 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
-  /* 216 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 217 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 218 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 219 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
-  /* 220 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 221 */ { kind: 'where', file, line: 282, column: 34, text: 'ring == synced' },
-  /* 222 */ { kind: 'assign', file, line: 282, column: 52, text: 'claims[from] := claim', field: 'claims' },
-  /* 223 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
-  /* 224 */ { kind: 'where', file, line: 284, column: 39, text: 'ring == synced' },
-  /* 225 */ { kind: 'assign', file, line: 284, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 226 */ { kind: 'where', file, line: 285, column: 36, text: 'ring == synced' },
-  /* 227 */ { kind: 'assign', file, line: 285, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 228 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 229 */ { kind: 'assign', file, line: 287, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 230 */ { kind: 'where', file, line: 288, column: 44, text: 'phase == Accepting' },
-  /* 231 */ { kind: 'where', file, line: 289, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 232 */ { kind: 'where', file, line: 290, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 233 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 234 */ { kind: 'where', file, line: 292, column: 40, text: 'ring == synced' },
-  /* 235 */ { kind: 'if', file, line: 301, column: 8, text: 'phase == Syncing' },
-  /* 236 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 237 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
-  /* 238 */ { kind: 'if', file, line: 307, column: 8, text: 'writable' },
-  /* 239 */ { kind: 'assign', file, line: 307, column: 19, text: 'served := true', field: 'served' },
-  /* 240 */ { kind: 'when', file, line: 333, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 241 */ { kind: 'if', file, line: 334, column: 8, text: 'order == RequestShutdown' },
-  /* 242 */ { kind: 'assign', file, line: 335, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 243 */ { kind: 'assign', file, line: 336, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 244 */ { kind: 'if', file, line: 337, column: 10, text: 'wantsCib' },
-  /* 245 */ { kind: 'if', file, line: 339, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 246 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 247 */ { kind: 'if', file, line: 345, column: 8, text: 'phase == Accepting' },
-  /* 248 */ { kind: 'if', file, line: 345, column: 50, text: 'isPerishable(order)' },
-  /* 249 */ { kind: 'assign', file, line: 350, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 118 */ { kind: 'assign', file, line: 211, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 119 */ { kind: 'if', file, line: 213, column: 8, text: 'phase == Accepting' },
+  /* 120 */ { kind: 'when', file, line: 314, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 121 */ { kind: 'assign', file, line: 316, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 122 */ { kind: 'when', file, line: 319, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 123 */ { kind: 'if', file, line: 321, column: 8, text: 'revision().ring.seq == 0' },
+  /* 124 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 125 */ { kind: 'if', file, line: 356, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 126 */ { kind: 'assign', file, line: 356, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 127 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
+  /* 128 */ { kind: 'where', file, line: 364, column: 38, text: 'not granted' },
+  /* 129 */ { kind: 'if', file, line: 365, column: 15, text: 'allowed' },
+  /* 130 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
+  /* 131 */ { kind: 'if', file, line: 368, column: 8, text: 'allowed' },
+  /* 132 */ { kind: 'when', file, line: 369, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 133 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 134 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 135 */ { kind: 'if', file, line: 372, column: 8, text: 'order is Revise(_)' },
+  /* 136 */ { kind: 'assign', file, line: 372, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 137 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 138 */ { kind: 'if', file, line: 376, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 139 */ { kind: 'if', file, line: 380, column: 8, text: 'not allowed' },
+  /* 140 */ { kind: 'if', file, line: 386, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 141 */ { kind: 'if', file, line: 391, column: 8, text: 'results == []' },
+  /* 142 */ { kind: 'if', file, line: 395, column: 8, text: 'edit.content == Unchanged' },
+  /* 143 */ { kind: 'if', file, line: 398, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 144 */ { kind: 'if', file, line: 401, column: 8, text: 'edit.resolves' },
+  /* 145 */ { kind: 'when', file, line: 418, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 146 */ { kind: 'when', file, line: 426, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 147 */ { kind: 'assign', file, line: 427, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 148 */ { kind: 'if', file, line: 432, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 149 */ { kind: 'if', file, line: 440, column: 8, text: 'decided and not done' },
+  /* 150 */ { kind: 'where', file, line: 442, column: 24, text: 'done and made.epoch > 0' },
+  /* 151 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 152 */ { kind: 'assign', file, line: 463, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 153 */ { kind: 'assign', file, line: 464, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 178 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 180 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 186 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 187 */ { kind: 'when', file, line: 189, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 188 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 189 */ { kind: 'assign', file, line: 191, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 190 */ { kind: 'when', file, line: 195, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 191 */ { kind: 'assign', file, line: 196, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 192 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 193 */ { kind: 'assign', file, line: 218, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 194 */ { kind: 'assign', file, line: 220, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 195 */ { kind: 'assign', file, line: 221, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 196 */ { kind: 'assign', file, line: 222, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 197 */ { kind: 'assign', file, line: 223, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 198 */ { kind: 'assign', file, line: 224, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 199 */ { kind: 'assign', file, line: 225, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 200 */ { kind: 'assign', file, line: 226, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 201 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 202 */ { kind: 'assign', file, line: 228, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 203 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
+  /* 204 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 205 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 206 */ { kind: 'if', file, line: 241, column: 8, text: 'diskCondition != Healthy' },
+  /* 207 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
+  /* 208 */ { kind: 'where', file, line: 253, column: 37, text: 'ring == synced' },
+  /* 209 */ { kind: 'assign', file, line: 253, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 210 */ { kind: 'where', file, line: 254, column: 59, text: 'ring == synced' },
+  /* 211 */ { kind: 'assign', file, line: 255, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 212 */ { kind: 'when', file, line: 256, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 213 */ { kind: 'assign', file, line: 257, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 214 */ { kind: 'when', file, line: 258, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 215 */ { kind: 'if', file, line: 261, column: 12, text: 'admitted and allHaveIt()' },
+  /* 216 */ { kind: 'if', file, line: 263, column: 19, text: 'admitted and self == newest()' },
+  /* 217 */ { kind: 'assign', file, line: 266, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 218 */ { kind: 'where', file, line: 268, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 219 */ { kind: 'where', file, line: 274, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 220 */ { kind: 'where', file, line: 278, column: 38, text: 'ring == synced and wantsCib' },
+  /* 221 */ { kind: 'assign', file, line: 279, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 222 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
+  /* 223 */ { kind: 'assign', file, line: 283, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 224 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced' },
+  /* 225 */ { kind: 'where', file, line: 285, column: 39, text: 'ring == synced' },
+  /* 226 */ { kind: 'assign', file, line: 285, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 227 */ { kind: 'where', file, line: 286, column: 36, text: 'ring == synced' },
+  /* 228 */ { kind: 'assign', file, line: 286, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 229 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 230 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 231 */ { kind: 'where', file, line: 289, column: 44, text: 'phase == Accepting' },
+  /* 232 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 233 */ { kind: 'where', file, line: 291, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 234 */ { kind: 'where', file, line: 292, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 235 */ { kind: 'where', file, line: 293, column: 40, text: 'ring == synced' },
+  /* 236 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
+  /* 237 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 238 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
+  /* 239 */ { kind: 'if', file, line: 308, column: 8, text: 'writable' },
+  /* 240 */ { kind: 'assign', file, line: 308, column: 19, text: 'served := true', field: 'served' },
+  /* 241 */ { kind: 'when', file, line: 334, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 242 */ { kind: 'if', file, line: 335, column: 8, text: 'order == RequestShutdown' },
+  /* 243 */ { kind: 'assign', file, line: 336, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 244 */ { kind: 'assign', file, line: 337, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 245 */ { kind: 'if', file, line: 338, column: 10, text: 'wantsCib' },
+  /* 246 */ { kind: 'if', file, line: 340, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 247 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 248 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Accepting' },
+  /* 249 */ { kind: 'if', file, line: 346, column: 50, text: 'isPerishable(order)' },
+  /* 250 */ { kind: 'assign', file, line: 351, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -3179,6 +3185,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | SaveCib
     | InForce
     | ApplyRequest
+    | EditDecided
     | Stale
     | Acknowledged
     | RequestAnswered
@@ -3245,6 +3252,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SaveCibShape,
     InForceShape,
     ApplyRequestShape,
+    EditDecidedShape,
     StaleShape,
     AcknowledgedShape,
     RequestAnsweredShape,

@@ -44,13 +44,29 @@ fn tookEffect(log: EditLog, origin: Node, edit: Edit): bool = match get(log.rece
   None => false
 }
 
-/// Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
+/// The summary of the values that agents write all the time, such as promotion scores. A rollback leaves those alone.
+const routineSummary: text = "values that agents have written"
+fn isRoutine(entry: HistoryEntry): bool = entry.remark.summary == routineSummary
+
+/// The description that undoes both edits, of which `later` directly follows `earlier`.
+extern fn joined(later: EditDescription, earlier: EditDescription): EditDescription
+
+/// Puts an entry in front. Of a run of routine edits only the first and the latest have an entry, which show the epochs that it spans.
+fn withEntry(history: list<HistoryEntry>, entry: HistoryEntry): list<HistoryEntry> =
+  if isRoutine(entry) and size(history) >= 2 and isRoutine(history[0]) and isRoutine(history[1])
+    then [entry with { remark: joined(entry.remark, history[0].remark) }] + drop(history, 1)
+  else [entry] + history
+
+/// Adds an edit to the log, and trims the history, in which routine edits do not count. The newest entry is kept whatever its size, so
+/// the last edit can always be undone.
 fn withEditLogged(log: EditLog, origin: Node, edit: Edit, epoch: int): EditLog {
-  var history = [HistoryEntry(epoch: epoch, origin: origin, remark: edit.remark)]
+  var history: list<HistoryEntry> = []
   var bytes = 0
-  for entry in take(log.history, longestHistory - 1) {
-    bytes := bytes + entry.remark.bytes
-    if bytes <= mostHistoryBytes { history := append(history, entry) }
+  var counted = 0
+  for entry in withEntry(log.history, HistoryEntry(epoch: epoch, origin: origin, remark: edit.remark)) {
+    if history != [] { bytes := bytes + entry.remark.bytes }
+    if counted < longestHistory and bytes <= mostHistoryBytes { history := append(history, entry) }
+    if not isRoutine(entry) { counted := counted + 1 }
   }
   return EditLog(receipts: log.receipts + { origin: Receipt(token: edit.token, epoch: epoch) }, history: history)
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { StoredShape } from '../../gen/cluster/replication.ts'
 import { arbitraryOf } from '../emit/testing/arbitrary.ts'
 import { usually } from '../testing/random.ts'
-import { deltaOf, jsonWithDelta, textDelta, withDelta } from './delta.ts'
+import { deltaOf, joinedTextDelta, jsonWithDelta, textDelta, withDelta } from './delta.ts'
 import { misfit } from './fits.ts'
 import { encode } from './json.ts'
 import type { Shape } from './shape.ts'
@@ -100,4 +100,14 @@ describe('a delta', () => {
       ]),
     ).toBeUndefined()
   })
+})
+
+test('two joined deltas of a text have the effect of both', () => {
+  const lines = fc.array(fc.constantFrom('a\n', 'bb\n', 'c.', 'dd', 'e\n')).map(all => all.join(''))
+  fc.assert(
+    fc.property(lines, lines, lines, (a, b, c) => {
+      const joined = joinedTextDelta(textDelta(a, b), textDelta(b, c))
+      expect(withDelta({ kind: 'text' }, a, joined)).toBe(c)
+    }),
+  )
 })

@@ -87,6 +87,34 @@ export function textDelta(before: string, after: string): Json {
   return [...runs, [before.length - tail, tail]]
 }
 
+/** A part of a text: itself, or its offset and length in the text that the delta applies to. */
+export type TextRun = string | readonly [start: number, length: number]
+
+/** The text delta that has the effect of `first` and then `second`. */
+export function joinedTextDelta(first: readonly TextRun[], second: readonly TextRun[]): TextRun[] {
+  const runs: TextRun[] = []
+  function add(run: TextRun): void {
+    const last = runs.at(-1)
+    if (typeof run === 'string' && typeof last === 'string') runs[runs.length - 1] = last + run
+    else if (typeof run === 'object' && typeof last === 'object' && last[0] + last[1] === run[0])
+      runs[runs.length - 1] = [last[0], last[1] + run[1]]
+    else runs.push(run)
+  }
+  function copy(start: number, end: number): void {
+    let at = 0
+    for (const run of first) {
+      const length = typeof run === 'string' ? run.length : run[1]
+      const [from, to] = [Math.max(0, start - at), Math.min(length, end - at)]
+      if (from < to) add(typeof run === 'string' ? run.slice(from, to) : [run[0] + from, to - from])
+      at += length
+    }
+  }
+  for (const run of second)
+    if (typeof run === 'string') add(run)
+    else copy(run[0], run[0] + run[1])
+  return runs
+}
+
 function listDelta(shape: Shape, before: readonly Value[], after: readonly Value[]): Json {
   const runs: Json[] = []
   const used = new Uint8Array(before.length)

@@ -1,10 +1,11 @@
-// A client's change of the CIB, as one compare-and-swap on the epoch.
+// A client's change of the CIB, as one compare-and-swap. The patch names its basis, so the writes of agents do not defeat it.
 
 import { differenceOf } from '../../formats/cib/crm/difference.ts'
 import { diffOf } from '../../formats/cib/patchset.ts'
 import { printVerbatim } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { WrongRequest } from '../wrong-request.ts'
+import { basisOf } from './basis.ts'
 import { fitted } from './fit.ts'
 import type { Edit } from './tree.ts'
 
@@ -17,7 +18,7 @@ export interface Agreed {
 
 export interface Store<Result> {
   readonly read: () => Promise<Element>
-  /** Resolves with `undefined` if the CIB no longer has this epoch. `patch` is empty unless `changes`. */
+  /** Resolves with `undefined` if the CIB has neither this epoch nor the basis of the patch. `patch` is empty unless `changes`. */
   readonly write: (patch: string, epoch: number, changes: boolean) => Promise<Result | undefined>
 }
 
@@ -36,7 +37,8 @@ export async function swapped<Result>(store: Store<Result>, agreed: Agreed): Pro
 }
 
 export function patchBetween(before: Element, after: Element): string {
-  return printVerbatim(diffOf(before, after))
+  const patch = diffOf(before, after)
+  return printVerbatim({ ...patch, attributes: { ...patch.attributes, basis: basisOf(before, after) } })
 }
 
 export function rebased({ before, after, edit }: Agreed, root: Element): Element {

@@ -106,7 +106,7 @@ export function createEventLogger(
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['CompareParameters', 'CheckStored', 'NoSpace', 'ReadClock', 'ActivationRefused', 'PlansDiffer'],
     ...['ConfirmationDecided', 'TicketHeldBack', 'PlanFailed', 'AbandonPlan', 'VotesCounted'],
-    ...['AuthorityChanged', 'HeirsChanged'],
+    ...['AuthorityChanged', 'HeirsChanged', 'EditDecided'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved', 'AwaitSave', 'DeliveriesStalled'],
     // The cfg service logs these, or they are for its clients.
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],

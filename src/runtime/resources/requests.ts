@@ -274,7 +274,7 @@ export function createRequests(
         }
       return kind === tags.RequestAnswered
         ? signal => waiting.get((signal as RequestAnswered).id)?.((signal as RequestAnswered).done)
-        : undefined
+        : editor.handlerFor(kind)
     },
   }
 }

@@ -3,6 +3,7 @@ import { predict } from '../../advise/cib/dry-run/predict.ts'
 import { factsOf } from './cib.ts'
 import { runSchedule } from './run.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { request } from './system.ts'
 import { pair } from './testing/pair.ts'
 
 const shipped = await shippedSpec()
@@ -51,4 +52,31 @@ test.each([
   const spec = await mutatedSpec((await simulatedMutants()).find(one => one.name === name))
   const regrouped = [16_000, 18_000].map(at => command(at, 'apply', 'regroup'))
   expect((await play(spec, ...regrouped, ...renamings)).violation?.property).toBe(property)
+})
+
+test('a command on a slow node gets its turn beside agents that write all the time', async () => {
+  const longestPreparation = 1234
+  const setup = { ...pair({ size: 3, hosts: 'a1 a2 a3' }), texts: true, longestPreparation }
+  async function write(world, machine) {
+    for (let value = 0; world.clock.now() < 25_000; value++) {
+      const body = { do: 'cib-attribute', section: 'nodes', name: 'lag', value: String(value), author: 'agent' }
+      await request(world, machine, 'node', body)
+    }
+  }
+  function observe(world) {
+    for (const machine of world.machines) {
+      const { r, name } = machine
+      const preparation = name === 'a1' ? longestPreparation : 500
+      machine.r = {
+        ...r,
+        between: (least, most) => (most === longestPreparation ? preparation : r.between(least, most)),
+      }
+    }
+    world.clock.at(10_000, () => world.machines.map(one => write(world, one)))
+  }
+  const lines = []
+  const trial = { spec: shipped, setup, facts: setup.sites.map(factsOf), seed: 1, observe }
+  const { violation } = await runSchedule(trial, [command(11_000, 'apply', 'add')], line => lines.push(line))
+  expect(violation).toBeUndefined()
+  expect(lines.filter(line => line.includes('operator: apply'))).toEqual([expect.stringContaining('"done":true')])
 })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { deltaOf, textDelta, withDelta } from '../../core/delta.ts'
+import { deltaOf, joinedTextDelta, textDelta, withDelta } from '../../core/delta.ts'
 import type { Shape } from '../../core/shape.ts'
 import { List, type Rec, rec } from '../../core/value.ts'
 import { withoutKeys } from '../../trace/keys.ts'
@@ -19,7 +19,7 @@ const digestLength = 22
 const maxOutputLength = 64 * 1024 * 1024
 
 /**
- * The extern functions of `spec/cluster/replication.mu`, and those of the models' editor. The former never compress, because zlib's
+ * The extern functions of `spec/cluster/replication.mu` and `edits.mu`, and those of the models' editor. The former never compress, because zlib's
  * output may differ where a trace is replayed.
  */
 export function provideCibDeltas(shape: Shape): void {
@@ -30,6 +30,7 @@ export function provideCibDeltas(shape: Shape): void {
       return new List(made ? [made] : [])
     },
   })
+  provideShipped('cluster/edits', { joined })
   provideShipped('cluster/models/editor', {
     deltaBetween: (before: Sourced, after: Sourced) => rec({ kind: 'Delta', ...clusterDelta(shape, before, after) }),
     tokenOf: (count: number) => String(count),
@@ -68,6 +69,19 @@ export function patchedSource(before: string, delta: string): string | undefined
     before,
     parsed(() => delta),
   ) as string | undefined
+}
+
+type Described = Rec & { readonly undo: string }
+
+/** A damaged delta gives one that applies to no text. */
+function joined(later: Described, earlier: Described): Rec {
+  let undo = ''
+  try {
+    undo = JSON.stringify(joinedTextDelta(JSON.parse(later.undo), JSON.parse(earlier.undo)))
+  } catch {
+    // `exportedAt` reports the damage.
+  }
+  return rec({ ...later, undo, bytes: undo.length })
 }
 
 /** Hashes a CIB without its keys, because a replay lacks them. */

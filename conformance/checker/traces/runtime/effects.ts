@@ -46,6 +46,9 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   'that a start or promotion has waited for its permission': [
     'BeginCall',
   ],
+  'that an edit has waited for its turn': [
+    'EditDecided',
+  ],
   'the watchdog device': [
     'ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved',
   ],

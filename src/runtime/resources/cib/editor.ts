@@ -5,6 +5,7 @@ import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { keepingLabels } from '../../../policy/edits/authorship.ts'
 import { clusterDelta, sourceDelta } from '../../../spec-loader/externs/cib-delta.ts'
+import type { Listener } from '../../groups/listeners.ts'
 import type { Failure } from '../../protocol/errors.ts'
 import { printable } from '../agents/results.ts'
 import type { Member } from '../cluster.ts'
@@ -22,6 +23,7 @@ import { epochOf, exported, storable } from './export.ts'
 import { passGuards, type Strictness } from './guards.ts'
 import { reloadsBetween } from './reloads.ts'
 import { shownEpochs } from './shown-epochs.ts'
+import { editTurns } from './turns.ts'
 
 /** `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
 export type Refused = Failure & { readonly incomplete?: true }
@@ -44,6 +46,8 @@ export interface EditRequest extends Strictness {
   readonly summary: string
   /** The change is refused as stale unless the CIB has this epoch. */
   readonly epoch?: number | undefined
+  /** Waives `epoch` if it accepts the present CIB. */
+  readonly stillApplies?: ((root: Element) => boolean) | undefined
   /** Receives the exported CIB, and is called again after a conflicting write. If it returns its argument, no revision is made. */
   readonly change: (root: Element) => Element | Refused
   /** A plan that takes too long is only a warning. */
@@ -51,7 +55,7 @@ export interface EditRequest extends Strictness {
 }
 
 /** Changes the cluster's CIB by compare-and-swap. `spec/cluster/replication.mu` decides whether a swap succeeds. */
-export interface Editor {
+export interface Editor extends Listener {
   readonly configuration: () => Configuration
   readonly current: () => Element
   /** Checks a change as `edit` would on this node, and returns its result without making it. */
@@ -85,6 +89,7 @@ export function createEditor(
 ): Editor {
   const { clock } = system
   const epochs = shownEpochs()
+  const turns = editTurns(node.self, clock)
   const configuration = () => epochs.show(machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration)
   let queue: Promise<unknown> = Promise.resolve()
   let count = 0
@@ -147,16 +152,27 @@ export function createEditor(
     return { ...made, warnings }
   }
 
+  /** The epoch that a request names, unless the change is known to fit this CIB. */
+  function doubtedEpoch(now: Configuration, { epoch, stillApplies }: EditRequest): number | undefined {
+    if (epoch === undefined || (epoch === epochOf(now) && !epochs.isReused(epoch))) return undefined
+    return stillApplies?.(exported(now)) ? undefined : epoch
+  }
+
   /** One compare-and-swap. Returns undefined if another writer came first. */
   async function attempt(request: EditRequest): Promise<EditResult | undefined> {
+    await turns.take()
     const before = configuration()
     const epoch = epochOf(before)
+    const expected = doubtedEpoch(before, request)
     // If the epochs differ, this node's CIB may be the outdated one. An empty change is sent through the ring to find that out.
-    const outdated = (request.epoch ?? epoch) !== epoch
+    const outdated = (expected ?? epoch) !== epoch
     // The client may have read the dropped CIB of this epoch. A new epoch lets it read the present one, and tell them apart.
-    const isAmbiguous = request.epoch === epoch && epochs.isReused(epoch)
+    const isAmbiguous = expected === epoch
     const proposal = outdated ? unchanged : isAmbiguous ? renumbered(before.cluster) : await prepare(before, request)
-    if ('error' in proposal) return proposal
+    if ('error' in proposal) {
+      if (turns.isAwaited()) await attempt({ summary: request.summary, change: root => root })
+      return proposal
+    }
     const { content, changed, undo, warnings } = proposal
     const summary = printable(isAmbiguous ? 'a new epoch, without a change' : request.summary).slice(
       0,
@@ -199,6 +215,7 @@ export function createEditor(
   }
 
   return {
+    handlerFor: turns.handlerFor,
     configuration,
     current: () => exported(configuration()),
     preview: async request => {

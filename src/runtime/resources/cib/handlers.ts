@@ -1,8 +1,11 @@
+import { routineSummary } from '../../../../gen/cluster/edits.ts'
+import { clusterOptions } from '../../../formats/cib/option-names.ts'
 import { diffOf } from '../../../formats/cib/patchset.ts'
 import { withFittingSchema } from '../../../formats/cib/schema/versions.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { type Author, withOverridesRecorded } from '../../../policy/edits/authorship.ts'
+import { basisOf } from '../../../policy/edits/basis.ts'
 import { withClusterHoldsOf, withHoldsOf } from '../../../policy/edits/restored-holds.ts'
 import { asWrittenBy } from '../../../policy/edits/running-state.ts'
 import { findNode } from '../../../policy/edits/tree.ts'
@@ -60,7 +63,12 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
         idle = result === root
         return result
       }
-      const result = await submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, checkAgents, change })
+      const stillApplies = (root: Element): boolean => {
+        const result = patch.attributes.basis === undefined ? undefined : patched(root, patch)
+        return result !== undefined && !('error' in result) && basisOf(root, result) === patch.attributes.basis
+      }
+      const request = { summary: summary ?? patchSummary(patch), epoch, stillApplies, checkAgents, change }
+      const result = await submit(dryRun, request)
       // As in Pacemaker, deleting a missing element is not an error. The warning helps with a mistyped path.
       return idle && !('error' in result) ? { ...result, warnings: ['the patch changes nothing'] } : result
     },
@@ -101,8 +109,14 @@ function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: strin
     const made = withOverridesRecorded(root, withPair(root, { ...pair, asTool: true }))
     return author ? asWrittenBy(author as Author, root, made) : made
   }
+  const isRoutine =
+    author === 'agent' &&
+    (section === 'nodes'
+      ? !/^(?:standby|maintenance)$/.test(name)
+      : section === 'crm_config' && !clusterOptions.has(name))
+  const summary = `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`
   return edit({
-    summary: `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`,
+    summary: isRoutine ? routineSummary : summary,
     change: root =>
       section === 'nodes' && !findNode(root, node) ? { error: `there is no node ${node}` } : changed(root),
   })

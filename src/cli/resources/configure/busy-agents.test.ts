@@ -1,0 +1,34 @@
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { readVerbatim } from '../../../formats/cib/verbatim.ts'
+import { patchBetween } from '../../../policy/edits/swap.ts'
+import { withValue } from '../../../policy/edits/values.ts'
+import { cib, trial } from '../../../runtime/resources/testing/cib.ts'
+import { operated } from './testing/operated.ts'
+
+const { node, done, exported, tool } = operated({ beforeEach, afterEach }, cib(trial('web') + trial('db')))
+const score = (value: number): Promise<void> => tool(`crm_attribute -l forever -n lag -v ${value}`, 'db')
+
+test("the values of agents do not push an operator's change out of the history", async () => {
+  for (const value of [1, 2, 3, 4]) await score(value)
+  await done('resource meta web priority=7')
+  for (let value = 5; value <= 125; value++) await score(value)
+  const { oldest, changes } = JSON.parse(await done('cib history --json'))
+  expect([oldest, changes.map(one => one.epoch)]).toEqual([0, [126, 6, 5, 4, 1]])
+  expect(await done('cib export --epoch 5')).toMatch(/name="lag" value="4".*name="priority" value="7"/s)
+  await done('cib rollback 3')
+  expect(await exported()).toContain('name="lag" value="125"')
+  expect(await exported()).not.toContain('priority')
+})
+
+test.each([
+  ['an agent has written a node attribute', () => score(1), undefined],
+  ['an agent has written on another resource', () => tool('crm_resource -r db -p seen -v 1', 'db'), undefined],
+  ['an agent has written on the same resource', () => tool('crm_resource -r web -p seen -v 1', 'web'), 'stale'],
+  ['an operator has held another resource', () => done('resource disable db'), 'stale'],
+])('a prepared change is made unless it conflicts: %s', async (_, meanwhile, code) => {
+  const before = readVerbatim(await exported(), 'CIB').root
+  const patch = patchBetween(before, withValue(before, 'web', 'meta_attributes', { name: 'priority', value: '7' }))
+  await meanwhile()
+  const answer = await node().resources.requests['cib-patch']({ do: 'cib-patch', patch, epoch: 0 }, 0)
+  expect([answer.code, (await exported()).includes('priority')]).toEqual([code, code === undefined])
+})
