@@ -14,7 +14,10 @@ export function withHoldsOf(current: Element, restored: Element, how: Pick<Restr
   const manual = childrenOf(within(current, 'configuration', 'constraints'), 'rsc_location').filter(
     one => isManual(one) && resources.has(one.attributes.rsc ?? ''),
   )
-  const placed = withSection(restored, 'constraints', all => [...all.filter(one => !isManual(one)), ...manual])
+  const placed = withSection(restored, 'constraints', all => [
+    ...all.flatMap(one => (isManual(one) ? (manual.find(other => idOf(other) === idOf(one)) ?? []) : one)),
+    ...manual.filter(one => !all.some(other => idOf(other) === idOf(one))),
+  ])
   const stated = (id: string, name: string): string | undefined => plainValue(resources.get(id), name)
   return keepingHolds(current, withClusterHoldsOf(current, placed, how), { ...how, origin: 'file', stated })
 }
