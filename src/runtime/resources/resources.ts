@@ -97,7 +97,6 @@ interface ResourcesOptions extends RequestsOptions {
 /** The interval at which the controller receives the wall-clock time. */
 const tick = 60_000
 const verbs: readonly ClusterRequest['do'][] = [
-  'resources',
   'resources-configure',
   'resources-cleanup',
   'resources-fail',
@@ -176,7 +175,6 @@ export function createResources(options: ResourcesOptions): Resources {
     revisionLog(options.folder, context),
     actions,
     guards,
-    devices,
     plans,
     timeZoneLog(controller, log),
     versionLog(context),
@@ -195,6 +193,7 @@ export function createResources(options: ResourcesOptions): Resources {
 
   const handlers = {
     ...answering(verbs, requests.ask),
+    resources: () => devices.review().then(() => requests.ask({ do: 'resources' })),
     ...cibHandlers(requests.editor, options),
     ...siteRequests(options),
     ...agentRequests(executor),

@@ -1,32 +1,33 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
-import type { Listener } from '../groups/listeners.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import type { ResourceContext } from './context.ts'
 import { readingMetadata } from './fencing.ts'
 import { unassignedDevices, unassignedText } from './topology.ts'
 
-/** Reports the devices of a stored or a first CIB that a change could not have added, and that fence no node. */
-export function unassignedNotes({
-  cluster,
-  executor,
-  log,
-}: ResourceContext): Listener & { readonly notes: () => string[] } {
+export interface UnassignedNotes {
+  /** Brings the notes up to date. It does not wait for an agent that hangs. */
+  readonly review: () => Promise<unknown>
+  readonly notes: () => string[]
+}
+
+const patienceMs = 1000
+
+/** The status's notes on the devices of a stored or a first CIB that a change could not have added, and that fence no node. */
+export function unassignedNotes({ cluster, executor, system }: ResourceContext): UnassignedNotes {
   const abilitiesOf = readingMetadata(executor)
   let notes: string[] = []
-  let latest: Cluster | undefined
+  let latest: { readonly cluster: Cluster; readonly reviewed: Promise<void> } | undefined
 
-  async function review(): Promise<void> {
+  async function find(now: Cluster): Promise<void> {
+    const found = await unassignedDevices(now, abilitiesOf)
+    if (latest?.cluster === now) notes = found.map(one => `${unassignedText(one)}. Until then it is not used`)
+  }
+
+  function review(): Promise<unknown> {
     const now = cluster()
-    if (now.source === latest?.source && now.hosts === latest.hosts) return
-    latest = now
-    const found = (await unassignedDevices(now, abilitiesOf)).map(
-      one => `${unassignedText(one)}. Until then it is not used`,
-    )
-    if (latest !== now) return
-    for (const note of found.filter(one => !notes.includes(one))) log('fencing', note, 'error')
-    notes = found
+    if (now.source !== latest?.cluster.source || now.hosts.size !== latest.cluster.hosts.size)
+      latest = { cluster: now, reviewed: awaitWithTimeout(system.clock, patienceMs, find(now)) }
+    return latest.reviewed
   }
-  return {
-    handlerFor: kind => (kind === 'Serving' || kind === 'Reconfigured' ? () => void review() : undefined),
-    notes: () => notes,
-  }
+  return { review, notes: () => notes }
 }

@@ -2,8 +2,10 @@
 
 import type { ControllerState } from '../../../../gen/cluster/controller.ts'
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
+import type { ResourceEntry } from '../../../../gen/policy/cib.ts'
 import { newMaskErrors } from '../../../formats/cib/crm/masks.ts'
-import type { Element } from '../../../formats/cib/xml.ts'
+import { printVerbatim } from '../../../formats/cib/verbatim.ts'
+import { type Element, within } from '../../../formats/cib/xml.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
 import { unfencingWarnings } from '../fence-coverage.ts'
@@ -77,7 +79,13 @@ export async function passGuards(draft: Draft): Promise<{ readonly warnings: str
   return { warnings }
 }
 
-async function newUnassignedDevices({ before, after, abilitiesOf }: Draft): Promise<string[]> {
+async function newUnassignedDevices({ before, after, root, result, isChanged, abilitiesOf }: Draft): Promise<string[]> {
+  const [old, now] = [root, result].map(cib => within(cib, 'configuration', 'fencing-topology')?.children ?? [])
+  const hasSameLevels = old?.map(one => printVerbatim(one)).join() === now?.map(one => printVerbatim(one)).join()
+  const isSame = ({ class: standard, name, type }: ResourceEntry): boolean =>
+    standard !== 'stonith' ||
+    (!isChanged(name) && before.cib.resources.items.some(one => one.name === name && one.type === type))
+  if (hasSameLevels && before.hosts.size === after.hosts.size && after.cib.resources.items.every(isSame)) return []
   const found = await unassignedDevices(after, abilitiesOf)
   const known = found.length > 0 ? await unassignedDevices(before, abilitiesOf) : []
   return found.filter(one => !known.includes(one)).map(unassignedText)
