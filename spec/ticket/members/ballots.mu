@@ -19,7 +19,7 @@ part of RegistryMembers {
     { n: it for n, it in statements where hasSameList(it.agreement, agreement) } + { self: statementWith(facts) }
 
   /// Only the agreements that would outlast a crash count towards a majority.
-  fn binding(facts: LeaseFacts): map<Node, Agreement> = { n: it.agreement for n, it in current(facts) where it.stored }
+  fn binding(facts: LeaseFacts): map<Node, Agreement> = { n: it.agreement for n, it in current(facts) where it.steady }
   fn acceptorsOf(ballot: Ballot, facts: LeaseFacts): set<Node> =
     { n for n, it in binding(facts) where it.accepted == Some(ballot) }
   fn isQuorum(voters: set<Node>): bool = 2 * size(voters & keys(agreement.members)) > size(agreement.members)

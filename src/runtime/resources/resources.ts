@@ -53,6 +53,7 @@ import { storageChecks } from './storage.ts'
 import { ticketStops } from './ticket-stops.ts'
 import { ticketRequests } from './tickets/requests.ts'
 import { timeZoneLog } from './time-zone.ts'
+import { unassignedNotes } from './unassigned-devices.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -97,7 +98,6 @@ interface ResourcesOptions extends RequestsOptions {
 /** The interval at which the controller receives the wall-clock time. */
 const tick = 60_000
 const verbs: readonly ClusterRequest['do'][] = [
-  'resources',
   'resources-configure',
   'resources-cleanup',
   'resources-fail',
@@ -121,7 +121,9 @@ export function createResources(options: ResourcesOptions): Resources {
   const running = jobs(context, inherited)
   const attributes = attributeRequests(options, context)
   const consent: Consent = (next, epoch) => tickets.consent(next, epoch)
-  const requests = createRequests({ ...options, consent, beforeChange: attributes.revealFor }, context)
+  const devices = unassignedNotes(context)
+  const notes = (): string[] => [...(options.notes?.() ?? []), ...devices.notes()]
+  const requests = createRequests({ ...options, notes, consent, beforeChange: attributes.revealFor }, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const tickets = ticketRequests(options, context, requests.order)
@@ -193,6 +195,7 @@ export function createResources(options: ResourcesOptions): Resources {
 
   const handlers = {
     ...answering(verbs, requests.ask),
+    resources: () => devices.review().then(() => requests.ask({ do: 'resources' })),
     ...cibHandlers(requests.editor, options),
     ...siteRequests(options),
     ...agentRequests(executor),
