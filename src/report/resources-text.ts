@@ -17,7 +17,7 @@ const titleOf = ({ is, standbyOnFail }: NodeStatus): string => (is === 'online' 
 
 /** The cluster status in the style of crm_mon. */
 export function resourcesText(status: ResourcesStatus): string {
-  const { nodes, resources, tickets, notes } = status
+  const { nodes, resources, tickets } = status
   const listed = [undefined, true].flatMap(satellite =>
     [...Object.values(titles), onFail].flatMap(title => {
       const names = nodes.filter(node => titleOf(node) === title && node.satellite === satellite).map(node => node.name)
@@ -33,13 +33,14 @@ export function resourcesText(status: ResourcesStatus): string {
   )
   const constraints = [...new Set(resources.flatMap(one => one.constraints ?? []))].map(text => `  * ${text}`)
   const granted = Object.entries(tickets).map(([name, is]) => `  * ${name}: ${is}`)
-  const waits =
-    status.waitsFor.length === 0
-      ? []
-      : [`Waiting for these nodes to join; they must run the same release, with --cib: ${status.waitsFor.join(' ')}`]
+  const problems = problemTexts(status)
+  const notes = status.notes.filter(one => !problems.includes(one))
   return [
     `Ring ${status.ring}: ${status.quorate ? 'partition with quorum' : 'partition WITHOUT quorum'}${status.settled ? '' : ', transition in progress'}`,
-    ...waits,
+    ...section(
+      'Problems:',
+      problems.map(one => `  * ${one}`),
+    ),
     ...['', 'Node List:', ...listed, ...unhealthy],
     ...['', 'Full List of Resources:', ...resourceLines(status)],
     ...(notes.length > 0 ? ['', ...notes] : []),
@@ -49,6 +50,11 @@ export function resourcesText(status: ResourcesStatus): string {
     ...section('Tickets:', granted),
     '',
   ].join('\n')
+}
+
+/** A daemon of 0.7.0 reports none. */
+export function problemTexts({ problems = [] }: Partial<Pick<ResourcesStatus, 'problems'>>): string[] {
+  return problems.map(one => one.text)
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
@@ -121,9 +127,11 @@ function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
 }
 
 /** The placement of all resources on one line, for logging. */
-export function resourcesLine({ quorate, resources }: ResourcesStatus): string {
+export function resourcesLine(status: ResourcesStatus): string {
+  const { quorate, resources } = status
   const all = resources.map(({ name, on }) => `${name} ${on.length === 0 ? 'stopped' : `on ${on.join(' ')}`}`)
-  return `${quorate ? 'quorate' : 'not quorate'}: ${all.join(', ') || 'no resources'}`
+  const line = `${quorate ? 'quorate' : 'not quorate'}: ${all.join(', ') || 'no resources'}`
+  return [line, ...problemTexts(status)].join('. ')
 }
 
 /** One line for each event, the oldest first. */

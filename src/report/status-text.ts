@@ -144,6 +144,7 @@ function nodeRows(status: Status): (readonly [string, string | number])[] {
     ['members', status.members?.join(' ') ?? 'none'],
     ['quorate', yes(status.quorate)],
     ...(next ? [['synchronising', `ring ${next.ring} with ${next.members.join(' ')}`] as const] : []),
+    ...(status.problems ?? []).map(one => ['PROBLEM', one.text] as const),
     ['expected votes', status.expectedVotes ?? 'unknown'],
     ['total votes', status.totalVotes ?? 'unknown'],
     ['quorum', status.quorum ?? 'unknown'],

@@ -1,23 +1,13 @@
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
+import { problemTexts } from './resources-text.ts'
 
 const maxListed = 10
 
 /** Lists the current problems of a running cluster, which a check of its configuration does not show. It is empty if there are none. */
-export function troublesText({ quorate, notes, nodes, resources }: ResourcesStatus): string {
-  const unclean = nodes.flatMap(one => (one.is === 'unclean' ? one.name : []))
-  const wanted = resources.filter(one => !one.disabled && !one.removed)
-  const down = wanted.filter(
-    ({ on, failedOn = [] }) => on.length > 0 && on.every(node => unclean.includes(node) || failedOn.includes(node)),
-  )
-  const stopped = wanted.filter(one => one.on.length === 0)
+export function troublesText(status: ResourcesStatus): string {
+  const stopped = status.resources.filter(one => !one.disabled && !one.removed && one.on.length === 0)
   const lines = [
-    ...(quorate ? [] : ['This partition has no quorum']),
-    ...notes,
-    ...listed('Unclean nodes', unclean),
-    ...listed(
-      'Failed, or on an unclean node',
-      down.map(one => one.name),
-    ),
+    ...new Set([...problemTexts(status), ...status.notes]),
     ...listed(
       'Stopped, although enabled',
       stopped.map(one => one.name),

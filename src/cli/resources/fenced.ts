@@ -9,12 +9,15 @@ export async function watchFencing(node: Ask): Promise<() => Promise<readonly st
     )
   const lacking = (some: readonly FencingEvent[], others: readonly FencingEvent[]): FencingEvent[] =>
     some.filter(one => !others.some(other => other.target === one.target && other.at === one.at))
+  const began = Date.now()
   const before = await fencings()
   return async () => {
     const after = await fencings()
     // A node that leaves the CIB loses its name in the history.
     const renamed = new Set(lacking(before, after).map(one => one.at))
-    return [...new Set(lacking(after, before).flatMap(one => (renamed.has(one.at) ? [] : one.target)))]
+    // A daemon starts without a history, and learns of earlier fencings when it joins. Only then do other nodes' clocks matter.
+    const recent = lacking(after, before).filter(one => before.length > 0 || Date.parse(one.at ?? '') >= began)
+    return [...new Set(recent.flatMap(one => (renamed.has(one.at) ? [] : one.target)))]
   }
 }
 

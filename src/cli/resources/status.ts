@@ -1,4 +1,4 @@
-import { fenceHistoryText, resourcesLine, resourcesText } from '../../report/resources-text.ts'
+import { fenceHistoryText, problemTexts, resourcesLine, resourcesText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
@@ -11,7 +11,9 @@ interface StatusOptions extends Omit<ChangeOptions, 'dryRun'> {
   readonly watch?: boolean
 }
 
-/** Prints the status. The exit code is 0 with quorum, 2 without, and 3 if `--wait` has timed out. */
+const unwell = 1
+
+/** Prints the status. The exit code is 2 without quorum, 3 if `--wait` has timed out, and 1 for any other problem. */
 export async function status(node: Ask, options: StatusOptions): Promise<number> {
   if (options.watch && options.wait) throw new Misuse('--wait does not go with --watch')
   if (options.watch) return follow(node, options)
@@ -29,7 +31,8 @@ export async function status(node: Ask, options: StatusOptions): Promise<number>
   process.stdout.write(options.json ? `${JSON.stringify(answer, null, 2)}\n` : resourcesText(answer))
   for (const name of (await fencedSince?.()) ?? []) process.stderr.write(`warning: ${fencedText(name)}\n`)
   if (!answer.quorate) return codes.inquorate
-  return late ? codes.unmet : codes.done
+  if (late) return codes.unmet
+  return problemTexts(answer).length > 0 ? unwell : codes.done
 }
 
 export async function fenceHistory(node: Ask, { json }: StatusOptions): Promise<number> {

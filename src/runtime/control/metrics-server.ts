@@ -22,7 +22,18 @@ export interface MetricsServer {
 /** Documents by URL path. `body` returns `undefined` while the node starts. */
 export type Documents = Readonly<Record<string, { readonly type: string; readonly body: () => string | undefined }>>
 
+/** The answer at a health URL. It has no free text, since it is served to every host name. */
+export interface Health {
+  readonly healthy: boolean
+  readonly problems?: readonly string[]
+  readonly role?: string
+}
+
+/** Returns `undefined` for an unknown path. */
+export type HealthAt = (path: string) => Health | undefined
+
 interface Site {
+  readonly healthAt: HealthAt | undefined
   readonly documents: ReadonlyMap<string, { readonly type: string; readonly body: () => Buffer | undefined }>
   /** Whether the server listens on loopback. */
   readonly local: boolean
@@ -67,10 +78,11 @@ export async function openMetrics(
   text: () => string | undefined,
   more: Documents = {},
   clock: Clock = realClock,
+  healthAt?: HealthAt,
 ): Promise<MetricsServer> {
   const all = Object.entries({ ...more, '/metrics': { type: 'text/plain; version=0.0.4', body: text } })
   const documents = new Map(all.map(([path, { type, body }]) => [path, { type, body: cached(body, clock) }]))
-  const site = { documents, local: isLoopback(address) }
+  const site = { documents, healthAt, local: isLoopback(address) }
   const http = createHttpServer({ maxHeaderSize: maxHeaderBytes }, (request, response) =>
     answer(request, response, site),
   )
@@ -131,14 +143,17 @@ function cached(body: () => string | undefined, clock: Clock): () => Buffer | un
   }
 }
 
-function answer(request: IncomingMessage, response: ServerResponse, { documents, local }: Site): void {
+function answer(request: IncomingMessage, response: ServerResponse, { documents, healthAt, local }: Site): void {
   const respond = (code: number, body: string | Buffer, headers: Readonly<Record<string, string>> = {}) => {
     response.writeHead(code, { ...commonHeaders, ...headers })
     response.end(request.method === 'HEAD' ? undefined : body)
   }
   const path = request.url?.split('?')[0] ?? ''
   const found = documents.get(path)
-  if (!found) respond(404, 'metrics are at /metrics, and the status page is at /\n')
+  const health = /^\/health(\/|$)/.test(path) ? healthAt?.(path) : undefined
+  // Any method will do, because HAProxy asks with OPTIONS.
+  if (health) respond(health.healthy ? 200 : 503, `${JSON.stringify(health)}\n`, { 'content-type': 'application/json' })
+  else if (!found) respond(404, 'metrics are at /metrics, and the status page is at /\n')
   else if (request.method !== 'GET' && request.method !== 'HEAD') respond(405, 'GET\n', { allow: 'GET, HEAD' })
   // `/metrics` is exempt, because scrapers and their proxies send arbitrary host names.
   else if (local && path !== '/metrics' && !namesLoopback(request.headers.host))

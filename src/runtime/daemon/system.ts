@@ -3,7 +3,7 @@ import { uptime } from 'node:os'
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
-import { memoryPathOf, type RecordFolder, recordFolder } from '../host/memory-folder.ts'
+import { type RecordFolder, recordsOf } from '../host/memory-folder.ts'
 import { segmentFiles } from '../host/segment-files.ts'
 import { ownClock, type WitnessClock } from '../host/witness.ts'
 import type { KnetOptions } from '../ring/knet/transport.ts'
@@ -65,7 +65,7 @@ export const realSystem: System = {
   // The uptime is that of CLOCK_BOOTTIME.
   suspended: () => uptime() * 1000 - realClock.now(),
   files: realFiles,
-  memoryOf: stateFolder => recordFolder(memoryPathOf(stateFolder)),
+  memoryOf: stateFolder => recordsOf(stateFolder),
   openUdp,
   openKnet,
   openLinks,

@@ -160,7 +160,7 @@ export function backgroundSaves(
   const stopChecking = every(clock, diskCheckMs, () => {
     if (isSaving) return
     if (store.checkDisk() || failure !== undefined) begin()
-    else if (probes && clock.now() - writtenAt >= probeMs) {
+    else if (store.awaitsProbe() || (probes && clock.now() - writtenAt >= probeMs)) {
       afterProbe = []
       write(store.probing())
     }

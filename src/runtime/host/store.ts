@@ -39,6 +39,8 @@ export interface Store {
   readonly saving: (state: NodeState) => FileWork
   /** Work that shows whether the disk takes writes, and changes nothing. */
   readonly probing: () => FileWork
+  /** Whether only another probe can show that the disk has space again. */
+  readonly awaitsProbe: () => boolean
   /** Notices a full disk. Returns whether a save could now leave the reserve. */
   readonly checkDisk: () => boolean
   readonly disk: DiskSpace
@@ -97,8 +99,11 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   let base: Base | undefined = found && lazyBase(stack, found)
   let saved = kept.state
   let [full, complete, hasFailed] = [false, true, false]
+  /** The last probe found no space, although the file system reports some. ext4 and quotas do that. */
+  let isRefused = false
 
   function hasFreeSpace(bytes: number): boolean {
+    if (isRefused) return false
     try {
       return (files.freeBytes?.(folder) ?? Number.POSITIVE_INFINITY) >= writer.bytes() + bytes + slackBytes
     } catch {
@@ -120,6 +125,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
       throw error
     }
     hasFailed = false
+    isRefused = false
     saved = state
     yield* reserve.clear()
     yield* reserve.allocate(options.reserveBytes ?? 0)
@@ -151,12 +157,14 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     complete = saved === state
   }
 
-  /** A full disk is left to `checkDisk`. */
   function* probing(): FileWork {
     try {
       yield ['write', `${file}.new`, '\n']
+      isRefused = false
     } catch (error) {
       if (!isNoSpace(error)) throw error
+      isRefused ||= hasFreeSpace(0)
+      full = true
     }
     yield ['remove', `${file}.new`]
   }
@@ -181,6 +189,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     save,
     saving,
     probing,
+    awaitsProbe: () => isRefused,
     checkDisk: () => {
       const hasSpace = hasFreeSpace(0)
       full ||= !hasSpace

@@ -76,8 +76,7 @@ export function overviewOf(observed: Observed): Overview {
     title: nameOf(status.node),
     summary: summaryOf(observed),
     notes: [
-      ...(resources?.waitsFor.length ? [`Waiting for ${resources.waitsFor.join(', ')}`] : []),
-      ...(resources?.notes ?? []),
+      ...new Set([...(status.problems ?? []).map(one => one.text), ...(resources?.notes ?? [])]),
       ...(status.traces?.gap === undefined ? [] : [`The recording is suspended, because ${status.traces.gap}`]),
     ],
     tables: tables.filter(one => one.rows.length > 0),
@@ -86,7 +85,9 @@ export function overviewOf(observed: Observed): Overview {
 
 function summaryOf({ status, resources }: Observed): Cell[] {
   const failed = resources?.resources.filter(one => one.failures.length > 0).length ?? 0
+  const problems = status.problems?.length ?? 0
   return [
+    ...(problems > 0 ? [toned(counted(problems, 'problem'), 'bad')] : []),
     status.quorate ? toned('Quorate', 'good') : toned('No quorum', 'bad'),
     ...(failed > 0 ? [toned(`${counted(failed, 'resource')} with failures`, 'bad')] : []),
     ...(status.traces?.recordings.some(one => one.rejected) ? [toned('Trace rejected', 'bad')] : []),

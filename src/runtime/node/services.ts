@@ -21,6 +21,8 @@ import { createViews } from '../groups/views.ts'
 import type { RingContext } from '../ipc/library.ts'
 import { withTools } from '../pacemaker-tools/service.ts'
 import type { Member } from '../resources/cluster.ts'
+import type { LocalConditions } from '../resources/health.ts'
+import { healthService } from '../resources/health-service.ts'
 import { whyNotRenamed } from '../resources/introductions.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
 import { joinedNodes, whyNotOneStep } from '../resources/nodelist-steps.ts'
@@ -196,7 +198,11 @@ export interface ResourceOptions extends ResourceServiceOptions, Pick<DeliveryOp
 
 export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, describer, family }, options) => {
   if (!options.members) return []
-  const controller = resourceService(daemon, host, options, peers.members, withTools, () => family?.notes() ?? [])
+  const lag = () => (deliveries.status?.() as Pick<LocalConditions, 'controllerLag'> | undefined)?.controllerLag
+  const health = healthService(host, daemon, options.folder, lag)
+  const notes = () => family?.notes() ?? []
+  const controller = resourceService(daemon, host, options, peers.members, withTools, notes, health.conditions)
+  const deliveries = deliveryService(host, daemon, options)
   return [
     describer ?? {},
     reporting(daemon.log, memberLog(peers.nameOf, daemon.log)),
@@ -204,7 +210,8 @@ export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, d
     controller,
     peers,
     reporting(daemon.log, resourceMetrics(host)),
-    deliveryService(host, daemon, options),
+    deliveries,
+    health,
   ]
 }
 

@@ -4,12 +4,14 @@ import type { Node } from '../../core/stack.ts'
 import { masked } from '../../formats/cib/secrets.ts'
 import { packageRoot } from '../../spec-loader/project.ts'
 import type { Status } from '../control/event-log.ts'
-import { type Documents, type Listen, openMetrics, openWhenPossible } from '../control/metrics-server.ts'
+import { type Documents, type Health, type Listen, openMetrics, openWhenPossible } from '../control/metrics-server.ts'
 import type { Assembly, Log } from '../daemon/daemon.ts'
-import type { Clock } from '../host/clock.ts'
+import { type Clock, realClock } from '../host/clock.ts'
 import type { Host } from '../host/host.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
+import { machineState } from '../resources/machines.ts'
 import { resourcesStatus } from '../resources/status.ts'
+import { healthAt } from './health-urls.ts'
 import { type LoggedEvent, type Overview, overviewOf } from './overview.ts'
 import type { Peers } from './peers.ts'
 
@@ -49,11 +51,25 @@ export function openStatusPage(
       events,
     })
   }
+  function health(path: string): Health | undefined {
+    const found = sources()
+    if (!found) return { healthy: false, problems: ['membership'] }
+    const { node, host } = found
+    return healthAt(path, {
+      status: () => daemon.status() as Status,
+      resources: () => resourcesStatus(node, host.state()),
+      controller: machineState(node, host.state(), 'Controller'),
+    })
+  }
   const page = statusPage(overview)
-  return openWhenPossible(listen, () => openMetrics(listen, () => sources() && daemon.metrics(), page), {
-    clock: daemon.system.clock,
-    log: daemon.log,
-  })
+  return openWhenPossible(
+    listen,
+    () => openMetrics(listen, () => sources() && daemon.metrics(), page, realClock, health),
+    {
+      clock: daemon.system.clock,
+      log: daemon.log,
+    },
+  )
 }
 
 /** The read-only page. Its script polls, so that a browser holds no connection. */

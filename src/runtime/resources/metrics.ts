@@ -18,6 +18,7 @@ import { configurationOf } from './configuration.ts'
 import { type FencingEvent, fenceHistoryOf } from './fence-history.ts'
 import { machineState } from './machines.ts'
 import { shownAttributes } from './status.ts'
+import { shownCluster } from './status-resources.ts'
 import { sickDisksOf } from './storage.ts'
 
 /** The metrics that ha_cluster_exporter derives from crm_mon and cibadmin, with its names and labels, and the fencing history. */
@@ -26,8 +27,9 @@ export function resourceMetrics({ node, state }: Pick<Host, 'node' | 'state'>): 
   let last: { readonly cib: Cib; readonly text: string } | undefined
   return {
     metrics: () => {
-      const cluster = machineState(node, state(), 'Controller')?.replica.cluster
-      if (!cluster) return ''
+      const controller = machineState(node, state(), 'Controller')
+      if (!controller) return ''
+      const cluster = shownCluster(controller, node.self)
       if (last?.cib !== cluster.cib) last = { cib: cluster.cib, text: printMetrics(statusMetrics(cluster)) }
       return last.text + printMetrics(otherMetrics(node, state(), cluster))
     },

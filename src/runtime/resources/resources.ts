@@ -33,6 +33,7 @@ import { departureRecorder } from './departure.ts'
 import { failedPlans } from './failed-plans.ts'
 import { fenceRequests } from './fence-requests.ts'
 import { fencing } from './fencing.ts'
+import type { LocalConditions } from './health.ts'
 import { heirsRecord } from './heirs.ts'
 import { inheritance } from './inherited.ts'
 import { introductionLog } from './introductions.ts'
@@ -48,6 +49,7 @@ import { roleConfirmations } from './role-confirmations.ts'
 import { safeguards } from './safeguards.ts'
 import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
+import { type ResourcesStatus, resourcesStatus } from './status.ts'
 import { storageChecks } from './storage.ts'
 import { ticketStops } from './ticket-stops.ts'
 import { ticketRequests } from './tickets/requests.ts'
@@ -90,13 +92,14 @@ interface ResourcesOptions extends RequestsOptions {
   readonly withTools?: WithTools
   /** The warnings about the cost of a stored CIB's plans. */
   readonly storedCost?: (cib: Cluster['cib']) => readonly string[]
+  /** For the problems in the status. */
+  readonly conditions?: () => LocalConditions
   readonly log: Log
 }
 
 /** The interval at which the controller receives the wall-clock time. */
 const tick = 60_000
 const verbs: readonly ClusterRequest['do'][] = [
-  'resources',
   'resources-configure',
   'resources-cleanup',
   'resources-fail',
@@ -191,6 +194,10 @@ export function createResources(options: ResourcesOptions): Resources {
 
   const handlers = {
     ...answering(verbs, requests.ask),
+    resources: () => {
+      const status = resourcesStatus(node, state(), options.conditions?.()) as ResourcesStatus
+      return { ...status, notes: [...(options.notes?.() ?? []), ...status.notes] } as unknown as Json
+    },
     ...cibHandlers(requests.editor, options),
     ...siteRequests(options),
     ...agentRequests(executor),

@@ -12,6 +12,7 @@ import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
+import type { LocalConditions } from './health.ts'
 import { machineState } from './machines.ts'
 import { patienceOf } from './patience.ts'
 import { planLimitsOf } from './planning/limits.ts'
@@ -46,6 +47,7 @@ export function resourceService(
   members: () => readonly Member[],
   withTools: WithTools,
   notes: () => readonly string[],
+  conditions: () => LocalConditions,
 ): Service {
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
@@ -82,6 +84,7 @@ export function resourceService(
     checkCost: (cib, current) => checkCost(cib, planLimitsOf(configured()), current, planner),
     storedCost: cib => storedCostWarnings(cib, planLimitsOf(configured())),
     notes,
+    conditions,
     state,
     sendSignal,
     executor,

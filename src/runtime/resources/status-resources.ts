@@ -1,11 +1,16 @@
+import { changesRole } from '../../../gen/cluster/agent-order.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { lastAction, runs, showsFailure } from '../../../gen/cluster/outcomes.ts'
+import { withNodeHistory } from '../../../gen/cluster/peers.ts'
 import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Resource, type SchedulerNode, stopped } from '../../../gen/policy/state.ts'
 import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
+import type { NodeId } from '../../core/machine.ts'
+import { List, rec } from '../../core/value.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
 import { grouped, lineage, resourceAt } from '../../policy/lookup.ts'
 import { statuses } from './agents/operation.ts'
@@ -118,6 +123,35 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly SchedulerNode
       ...unlessEmpty('failedOperations', hasFailed ? nodes.flatMap(node => failedOperations(name, node)) : []),
     }
   })
+}
+
+type Own = Pick<ControllerState, 'own' | 'replica'>
+
+/** The histories of this node's failures that its replica lacks, because the ring delivers nothing or the controller waits. */
+export function unsharedFailures({ own, replica: { cluster } }: Own, self: NodeId): readonly History[] {
+  const shared = cluster.cib.nodes.at(cluster.hosts.get(self) ?? cluster.cib.nodes.size)?.peer?.histories.items ?? []
+  const isShared = ({ name, number }: History): boolean =>
+    shared.some(one => one.name === name && one.number === number && isFailed(one))
+  return own.histories.items.filter(one => isFailed(one) && runs(one.outcomes) && !isShared(one))
+}
+
+/** The controller's CIB. While it lacks a failure of this node, the node's own history takes the place of the shared one. */
+export function shownCluster(controller: Own, self: NodeId): Cluster {
+  const { cluster } = controller.replica
+  if (unsharedFailures(controller, self).length === 0) return cluster
+  const here = cluster.hosts.get(self)
+  const nodes = cluster.cib.nodes.items.map((one, at) => (at === here ? withNodeHistory(one, controller.own) : one))
+  return rec({ ...cluster, cib: rec({ ...cluster.cib, nodes: new List(nodes) }) })
+}
+
+/** The role in which a primitive serves on this node, by the node's own results. One that fails or changes its role has none. */
+export function ownRoleOf({ own }: Own, name: string): 'promoted' | 'unpromoted' | 'none' {
+  const isChanging = ({ outcomes }: History): boolean =>
+    outcomes.items.some(one => one.status === -1 && changesRole(one.task))
+  const serving = own.histories.items.filter(
+    one => one.name === name && runs(one.outcomes) && !isFailed(one) && !isChanging(one),
+  )
+  return serving.some(isPromoted) ? 'promoted' : serving.length > 0 ? 'unpromoted' : 'none'
 }
 
 /** Returns the nodes that a failure has put in standby. The history is unpacked only if an operation can cause that. */

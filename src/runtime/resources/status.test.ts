@@ -39,6 +39,7 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     vacant: new Map(),
     planFailed: false,
     unableToPlan: setOf([]),
+    own: emptyHistory,
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)

@@ -1,5 +1,4 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import type { Request } from '../../../gen/cluster/fencer.ts'
 import {
   type Cluster,
   nodesBeingRebooted,
@@ -29,6 +28,7 @@ import { configurationOf } from './configuration.ts'
 import { deletionNotes } from './deletion-notes.ts'
 import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
 import { coverageNotes } from './fence-coverage.ts'
+import { fencingFailures, type LocalConditions, noDeviceText, type Problem, problemsOf } from './health.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
@@ -39,7 +39,7 @@ import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
 import { safeguardNotes } from './safeguards.ts'
 import { lockNotes } from './shutdown-locks.ts'
-import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
+import { inStandbyOnFail, type ResourceStatus, resourceStatuses, shownCluster } from './status-resources.ts'
 import { diskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
 import { ticketNotes } from './ticket-notes.ts'
@@ -71,7 +71,11 @@ export interface ResourcesStatus {
   readonly tickets: Readonly<Record<string, 'granted' | 'standby'>>
   /** Explanations of why the cluster does less than expected, with remedies. */
   readonly notes: readonly string[]
+  /** Why the cluster cannot do its job now. It is well if there is none. */
+  readonly problems: readonly Problem[]
 }
+
+type ShownStatus = Omit<ResourcesStatus, 'problems'>
 
 export interface NodeStatus {
   readonly name: string
@@ -86,9 +90,26 @@ export interface NodeStatus {
   readonly attributes: Readonly<Record<string, string>>
 }
 
-export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus | undefined {
+/** Load balancers ask often, and between their questions mostly only the token has moved. */
+const lastStatus = new WeakMap<Node, { readonly sources: readonly unknown[]; readonly status: ShownStatus }>()
+
+export function resourcesStatus(
+  node: Node,
+  state: NodeState,
+  local: LocalConditions = {},
+): ResourcesStatus | undefined {
   const controller = machineState(node, state, 'Controller')
   if (!controller) return undefined
+  const ring = machineState(node, state, 'Evs')
+  const sources = [...state.filter(one => one !== ring), ring?.phase, ring?.ring]
+  const last = lastStatus.get(node)
+  const isCurrent = last?.sources.every((one, i) => one === sources[i])
+  const status = last && isCurrent ? last.status : statusOf(node, state, controller)
+  lastStatus.set(node, { sources, status })
+  return { ...status, problems: problemsOf(node, state, status, local) }
+}
+
+function statusOf(node: Node, state: NodeState, controller: ControllerState): ShownStatus {
   const { replica, phase, waits, ring, members, reports, quorate } = controller
   const replicator = machineState(node, state, 'Replicator')
   const reported = replicator?.offers.size ? replicator.offers : reports
@@ -114,7 +135,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     return health ? { health } : {}
   }
   const absent = replica.cluster.hosts.keys.filter(id => !members.has(id) && !remote.has(nameOf(id))).map(nameOf)
-  const resources = resourceStatuses(replica.cluster, hosts)
+  const resources = resourceStatuses(shownCluster(controller, node.self), hosts)
   const failStandby = inStandbyOnFail(cib)
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
@@ -183,7 +204,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
             waits,
           )),
       ...fenced.map(name => `${name} has been fenced. Its resources are recovered when the new ring has formed`),
-      ...rotations.flatMap(([, { failed, request }]) => (failed ? [fencingFailure(request)] : [])),
+      ...fencingFailures(node, state),
       ...[...(replicator?.conflicts ?? [])].flatMap(([id, lost]) =>
         lost.items.map(one => conflictText(nameOf(id), one)),
       ),
@@ -223,11 +244,6 @@ function restartNotes(cluster: Cluster): readonly string[] {
   )
 }
 
-function fencingFailure({ name, action }: Request): string {
-  if (action === 'on') return `Unfencing of ${name} failed, and is being retried; its log has the reason`
-  return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: muster fence confirm ${shellWord(name)}`
-}
-
 function lacksQuorum(cib: Cib): boolean {
   return !cib.quorate && optionsOf(cib).policy !== 'Ignore'
 }
@@ -239,9 +255,7 @@ function notesOn(cib: Cib, hosts: readonly SchedulerNode[], startingUp: boolean)
   const lost = hosts.filter(one => one.unclean).map(one => one.name)
   return [
     ...(startingUp ? [`Nothing starts yet: the cluster waits 20 seconds for ${unseen.join(', ')}`] : []),
-    ...(fencing && !devices
-      ? ['Nothing starts: fencing is enabled, and there is no fence device. Configure one, or stonith-enabled=false']
-      : []),
+    ...(fencing && !devices ? [noDeviceText] : []),
     ...(fencing && devices && lost.length > 0 && !startingUp && !lacksQuorum(cib)
       ? [`Resources are recovered after ${abridgedList(lost)} ${lost.length > 1 ? 'have' : 'has'} been fenced`]
       : []),

@@ -43,13 +43,15 @@ const remedies: Readonly<Record<Condition, string>> = {
     'takes no writes, as its log tells. The node keeps running, and stores the CIB when you have repaired the file system of its state folder',
 }
 
+export const sickDiskText = (name: string, condition: Condition): string => `The disk of ${name} ${remedies[condition]}`
+
 /** One sentence for each sick disk, and one on what they mean for changes. */
 export function diskNotes(node: Node, state: NodeState): readonly string[] {
   const cluster = machineState(node, state, 'Controller')?.replica.cluster
   const replicator = machineState(node, state, 'Replicator')
   const sick = sickDisksOf(node, state)
   if (!cluster || !replicator || sick.size === 0) return []
-  const notes = [...sick].map(([id, condition]) => `The disk of ${nameIn(cluster, id)} ${remedies[condition]}`)
+  const notes = [...sick].map(([id, condition]) => sickDiskText(nameIn(cluster, id), condition))
   const healthy = replicator.replicas.items.filter(id => !sick.has(id))
   if (!replicator.ringVotes || !isQuorumOf(replicator.ringVotes, setOf(healthy)))
     return [...notes, 'The healthy disks are no quorum, so a change of the CIB may be late or refused']

@@ -12,6 +12,7 @@ import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { watchFencings } from './fencings.ts'
 import { watchHarmlessSteps } from './harmless-steps.ts'
+import { watchStatus } from './honest-status.ts'
 import { inject, whenDue } from './inject.ts'
 import { watchKeptValues } from './kept-values.ts'
 import { runLifeCycle } from './life-cycle.ts'
@@ -96,6 +97,7 @@ export async function runSchedule(
   for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks, watchFencings, watchReportedFailures])
     watch(world)
   const [sampleAvailability, checkReplicas] = [watchAvailability(world, oracle.mayWait), watchReplicas(world)]
+  const sampleStatus = watchStatus(world)
   const harmlessSteps = watchHarmlessSteps(world)
   if (records) recordDaemons(world)
   const convergence = watchConvergence(world, oracle, operator, assumptions)
@@ -118,6 +120,7 @@ export async function runSchedule(
       for (const poll of [lifeCycle.advance, supervise, ...devices]) clock.at(clock.now(), poll)
       steps += await advance(world, clock.now() + tick)
       sample()
+      sampleStatus()
       convergence.sample()
       if (++ticks % ticksPerTurn === 0) await new Promise(setImmediate)
       signal?.throwIfAborted()

@@ -28,7 +28,7 @@ export async function idle(watched: NodeView, timeoutMs: number): Promise<Result
   return { error: `timed out after ${timeoutMs / 1000} s: ${pendingText(watched.status())}`, code: 'timeout' }
 }
 
-export function pendingText({ resources, nodes, waitsFor, notes }: ResourcesStatus): string {
+export function pendingText({ resources, nodes, waitsFor, notes, problems }: ResourcesStatus): string {
   const pending = [
     ...resources.flatMap(({ name, doing }) => doing.map(action => `${name} ${action}`)),
     ...nodes.flatMap(({ name, is }) => (is === 'unclean' ? `fencing of ${name}` : [])),
@@ -37,5 +37,5 @@ export function pendingText({ resources, nodes, waitsFor, notes }: ResourcesStat
   const more = pending.length > 10 ? ` and ${pending.length - 10} more` : ''
   return pending.length > 0
     ? `waiting for ${pending.slice(0, 10).join(', ')}${more}`
-    : (notes[0] ?? 'the cluster is not idle')
+    : (problems[0]?.text ?? notes[0] ?? 'the cluster is not idle')
 }

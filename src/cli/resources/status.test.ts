@@ -1,0 +1,27 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { loneNode } from '../../runtime/resources/operator/testing/lone-node.ts'
+import { trial } from '../../runtime/resources/testing/cib.ts'
+import { muster } from '../../testing/muster.ts'
+
+const cib = `<cib><configuration>
+<crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes/><resources>${trial('web')}</resources><constraints/>
+</configuration></cib>`
+
+test('the status exits with 1 while a resource is down after a failure, and with 0 if it is disabled or has recovered', async () => {
+  const node = await loneNode(cib)
+  onTestFinished(node.close)
+  const typed = (line: string) => muster(...line.split(' '), '--state', node.folder)
+  await typed('resource disable web --wait')
+  expect((await typed('resource status')).status).toBe(0)
+  node.results.set('start web', Promise.resolve({ status: 0, code: 1 }))
+  await typed('resource enable web --wait')
+  expect(await typed('resource status --wait')).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('Problems:\n  * Stopped after a failure: web\n'),
+  })
+  node.results.clear()
+  await typed('resource cleanup web')
+  await vi.waitFor(() => expect(node.active).toContain('web'), 60_000)
+  expect((await typed('resource status --wait')).status).toBe(0)
+})
