@@ -39,11 +39,11 @@ export function clearInBody(group: string, body: string): number | undefined {
   return group.startsWith(groups.views) ? clearInView(body) : 0
 }
 
-/** In JSON: a value with such a message, or the header of a multicast to a group that is not Muster's own. */
+/** In JSON: a value with such a message, or the header of a multicast to a group that is not Muster's own in any release. */
 const inClear = new RegExp(
   [
     'CpgMcast|ViewSend|GroupMcast|GroupFragment|"withheld":\\[\\{|"pending":\\["',
-    String.raw`a\\u000[36]\\u0000\\u0002\\u0000(?![^]{20,120}?(${groups.controllers}|${groups.parents}))`,
+    String.raw`a\\u000[36]\\u0000\\u0002\\u0000(?![^]{20,120}?(${groups.controllers}|muster-version|${groups.parents}))`,
   ].join('|'),
 )
 
