@@ -3364,7 +3364,7 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   const { state } = x
   return LeaseFacts$({
     promisee: promisee(x),
-    blank: isBlank(x) && (has(state.armed, restartWait) || !lacksAnswers(x)),
+    blank: isBlank(x),
     ownedTerm: isOwner ? state.term : null,
     version: state.phase === 'Leader' && state.confirmed || state.granted || has(state.armed, hold)
       ? state.leaseVersion

@@ -124,8 +124,7 @@ part of Ticket {
   fn leaseFacts(isOwner: bool): LeaseFacts =
     LeaseFacts(
       promisee: promisee(),
-      // A forgotten promise ends in time, even if the wait for other sites does not.
-      blank: isBlank() and (armed(restartWait) or not lacksAnswers()),
+      blank: isBlank(),
       ownedTerm: if isOwner then Some(term) else None,
       version: if phase == Leader and confirmed or granted or armed(hold) then Some(leaseVersion) else None,
       stopTime: if measured == None then None else Some(stopTime()),

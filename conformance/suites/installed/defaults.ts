@@ -86,7 +86,10 @@ export const defaults: readonly Scenario[] = [
       const constraints = ['<rsc_ticket id="needs" rsc="db" ticket="shop" loss-policy="stop"/>']
       await c.up({ ...withWitness({ resources: [] }, 'db', 1), constraints })
       const members = `site = ${addressOf(1)}\nsite = ${addressOf(2)}\narbitrator = ${addressOf(3)}`
-      const conf = c.lab.write('booth/booth.conf', `authfile = /var/lib/booth.key\ntransport = UDP\nport = 9929\n${members}\nticket = shop\n`)
+      const conf = c.lab.write(
+        'booth/booth.conf',
+        `authfile = /var/lib/booth.key\ntransport = UDP\nport = 9929\n${members}\nticket = shop\n`,
+      )
       for (const host of [c.first, c.last])
         await host.shell(`mount --bind ${path.dirname(conf)} /etc/booth
           cp '${units[1]}' /etc/systemd/system

@@ -90,7 +90,12 @@ export class Estate extends Cluster {
   async #setUpTicket(): Promise<void> {
     const { lab, first, backup, arbitrator } = this
     const options = { 'stonith-enabled': false }
-    const cib = cibOf(0, { resources: [witness('shop', briefOperations())], devices: [], options, constraints: [ticketConstraint] })
+    const cib = cibOf(0, {
+      resources: [witness('shop', briefOperations())],
+      devices: [],
+      options,
+      constraints: [ticketConstraint],
+    })
     await backup.shell(
       `mount --bind "$1" /etc/corosync/corosync.conf; mount --bind "$2" ${firstCib}`,
       lab.write('backup.conf', corosyncConf([backup])),

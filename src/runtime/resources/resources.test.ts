@@ -38,6 +38,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     fenced: setOf([]),
     refusals: new List([]),
     dissenter: null,
+    own: { histories: new List([]) },
     attributes: mapOf([]),
     quorate: false,
   }

@@ -44,7 +44,14 @@ const messages = fc.oneof(
   }),
   fc.record({ kind: fc.constant('VoteFor'), leader, term, offer, incarnation: fc.constant(0) }),
   fc.record({ kind: fc.constant('VoteFor'), leader, term, offer: fc.constant(null), incarnation }),
-  fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat(), incarnation, holds: fc.option(fc.boolean()) }),
+  fc.record({
+    kind: fc.constant('Heartbeat'),
+    term,
+    validFor,
+    round: fc.nat(),
+    incarnation,
+    holds: fc.option(fc.boolean()),
+  }),
   fc.record({ kind: fc.constant('Update'), term, validFor }),
   fc.record({ kind: fc.constant('Revoke'), term, drained: fc.boolean(), incarnation }),
   fc.record({

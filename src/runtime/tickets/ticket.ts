@@ -267,7 +267,10 @@ export function serveTicket(
     confirmSiteOff: async () => {
       const { leader, members } = status()
       if (leader !== null && members && !members.silent.includes(leader))
-        return { result: 'Refused', cause: `its owner ${leader} has answered recently. If it is off, repeat this when muster ticket list shows no answer from it` }
+        return {
+          result: 'Refused',
+          cause: `its owner ${leader} has answered recently. If it is off, repeat this when muster ticket list shows no answer from it`,
+        }
       const final = ['HoldEnded', 'Overgrant', 'Redirect']
       const given = await sendCommand(rec({ kind: 'ConfirmSiteOff' }), final, 'Redirect', revokeMs)
       return given.result === 'Redirect' ? { ...given, result: 'HoldRemains' } : given

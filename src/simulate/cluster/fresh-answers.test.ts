@@ -42,7 +42,7 @@ test('a member that keeps its old file can accept a step to members that it does
   expect((await play(keptTrial('second-registry', spec))).property).toBeUndefined()
 })
 
-test('a wiped site that waits for a site which is gone can still retire it', async () => {
+test('a wiped site that waits for a site which is gone retires it on the word of the operator', async () => {
   expect((await play(keptTrial('wiped-beside-rebuilt', spec))).property).toBeUndefined()
 })
 

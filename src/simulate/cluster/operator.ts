@@ -20,6 +20,7 @@ export interface Operator {
   /** Lowers the expected votes to those of this machine's ring. */
   readonly overrideWait: (machine: Machine) => void
   readonly endMaintenance: (site: Site) => void
+  readonly forceMembers: (machine: Machine) => void
   /** Tells the member on this machine that the site which holds the ticket is off. */
   readonly confirmSiteOff: (machine: Machine) => void
   /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too, and nothing was rolled back. */
@@ -254,6 +255,8 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
       void submit(machine, 'node', `quorum expected ${votes}`, { do: 'set-expected', votes })
     },
     endMaintenance: site => void replace(site.machines[0] as Machine, { maintenance: false }),
+    forceMembers: machine =>
+      void submit(machine, 'booth', 'force-members', { do: 'ticket-force-members', ticket: 'shop' }),
     confirmSiteOff: machine => void submit(machine, 'booth', 'confirm', { do: 'ticket-confirm', ticket: 'shop' }),
     overwrote: (site, serial) => {
       const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)

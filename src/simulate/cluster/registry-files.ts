@@ -98,7 +98,7 @@ export function votersAt(world: World, host: Machine): Machine[] {
 }
 
 /** Once all faults are repaired, the operator installs the last file everywhere. Returns whether its members are in force. */
-export function finishMemberChange(world: World, overdue: boolean): boolean {
+export function finishMemberChange(world: World, overdue: boolean, force: (site: Machine) => void): boolean {
   const { wantedBoothFile: subject } = world
   if (subject === undefined || world.faults.size > 0) return true
   const listed = listedIn(world, subject).map(([host]) => host)
@@ -110,8 +110,18 @@ export function finishMemberChange(world: World, overdue: boolean): boolean {
   const refusing = listed.filter(one => !hasTakenFile(world, one))
   for (const host of outdated.length === 0 ? refusing : []) editMembers(world, host, { subject, action: 'restart' })
   const waiting = listed.find(one => refusing.includes(one) || membersAt(one)?.pending !== null)
+  if (waiting && refusing.length === 0 && awaitsRetiredSite(world)) force(listed.find(one => one.site) as Machine)
   if (waiting && overdue) violate(world, 'membersChange', `${waiting.name} still waits: ${membersAt(waiting)?.pending}`)
   return overdue || (outdated.length === 0 && !waiting)
+}
+
+/** Whether a member without state waits for a site whose address is no longer in use. Only the operator knows that it runs nothing. */
+function awaitsRetiredSite(world: World): boolean {
+  const views = world.machines
+    .flatMap(one => one.processes.get('booth')?.host ?? [])
+    .map(host => ({ self: host.node.self, ...viewOf(host) }))
+  const isGone = (id: NodeId): boolean => views.every(one => one.self !== id)
+  return views.some(one => one.blank && one.members.published?.unheard.items.some(isGone))
 }
 
 function hasTakenFile(world: World, host: Machine): boolean {

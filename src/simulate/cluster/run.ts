@@ -135,7 +135,7 @@ export async function runSchedule(
     )
     left += Math.max(0, ...agentTimeouts) + escalationTime(world) + 2 * assumptions.longestWait()
     function hasMembers(): boolean {
-      if (finishMemberChange(world, left <= 0)) return true
+      if (finishMemberChange(world, left <= 0, operator.forceMembers)) return true
       // A floating member stores each step in its cluster's CIB.
       supplyLostCib(world, operator)
       return false

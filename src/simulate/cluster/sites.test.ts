@@ -51,9 +51,7 @@ test.each([[1], [3]])(
     const stops = [signal(12_000, 'sigterm', 'node', 'a1', 70_000), signal(20_000, 'sigterm', 'booth', 'a1', 70_000)]
     const log = await play(sites({ measures: true }, nodes), maintenance, ...stops)
     expect(log).not.toMatch(failsOver)
-    expect(log).toMatch(
-      /10.0.1.1 holds it.*a1: \[booth exits\].*end of maintenance.*the hold has ended/s,
-    )
+    expect(log).toMatch(/10.0.1.1 holds it.*a1: \[booth exits\].*end of maintenance.*the hold has ended/s)
   },
 )
 
@@ -65,7 +63,10 @@ test('a site that loses its power in maintenance mode holds the ticket until the
 
 test('the floating member of the other site knows of a hold after it has moved', async () => {
   const maintenance = { at: 30_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 300_000 }
-  const [away, cut] = [signal(20_000, 'kill', 'booth', 'arbitrator', 25_000), { at: 40_000, kind: 'partition', on: ['a1'], ms: 280_000 }]
+  const [away, cut] = [
+    signal(20_000, 'kill', 'booth', 'arbitrator', 25_000),
+    { at: 40_000, kind: 'partition', on: ['a1'], ms: 280_000 },
+  ]
   const log = await play(sites({ floating: true }), away, maintenance, cut, signal(50_000, 'kill', 'booth', 'b1', 500))
   expect(log).toMatch(/end of kill booth on b1.*b\d booth: shop: 10.0.1.1 holds it/s)
   expect(log).not.toMatch(failsOver)

@@ -94,7 +94,7 @@ describe('a deletion', () => {
       stderr: expect.stringMatching(/web has not stopped: stop failed.*\nThe change is stored as epoch 2/),
     })
     expect(node().calls.splice(0)).toEqual(['stop batch', 'stop web'])
-    expect(await done('resource status')).toMatch(
+    expect((await typed('resource status')).stdout).toMatch(
       /web was deleted, but has not stopped on alpha, which holds up www, alias, files\. .* cleanup web/,
     )
     node().active.delete('web')

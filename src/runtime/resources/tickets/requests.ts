@@ -98,7 +98,12 @@ export function ticketRequests(
   const [needsNow, needsNext] = [stopNeeds(node), stopNeeds(node)]
 
   /** Returns why the member has not consented, if that is needed. */
-  async function askConsent(ticket: string, need: StopNeed, epoch: number, isUsed: boolean): Promise<string | undefined> {
+  async function askConsent(
+    ticket: string,
+    need: StopNeed,
+    epoch: number,
+    isUsed: boolean,
+  ): Promise<string | undefined> {
     const [host, { managedTickets, grants }] = [hostOf(ticket), site.leases()]
     const vacant = isUsed ? (site.controller().vacant.get(ticket) ?? null) : true
     if (!needsConsent(host !== undefined, managedTickets.has(ticket), grants.get(ticket) ?? null, vacant))

@@ -83,7 +83,8 @@ export function createRequestHandler(
   async function grant(request: ClientRequest, ticket: Ticket, client: Client): Promise<Answer> {
     const answer = await announced(ticket.grant(request.immediate), client)
     const own = members().find(one => one.id === self)?.ip
-    if (resultCodes[answer.result] === 'More' && request.wait) await until(() => ticket.status().leader !== null, client)
+    if (resultCodes[answer.result] === 'More' && request.wait)
+      await until(() => ticket.status().leader !== null, client)
     else if (!request.commit || !['Pending', 'NotWritten', 'Success'].includes(answer.result)) return answer
     if (ticket.status().leader !== own) return { result: 'Overgrant' }
     if (!ticket.status().granted && !request.commit) return { result: 'Pending' }
