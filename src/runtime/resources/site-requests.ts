@@ -41,7 +41,13 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
         synchronized && (controller.quorate || policy === 'Ignore') && loaded !== undefined && !replicator?.wantsCib
       return {
         ...(isCurrent && {
-          measured: { needs: Object.fromEntries(needsOf(cluster)), epoch: epochOf(loaded), isIdle: isIdle(controller) },
+          measured: {
+            needs: Object.fromEntries(
+              [...needsOf(cluster)].map(([ticket, { time, holds }]) => [ticket, { time, holds }]),
+            ),
+            epoch: epochOf(loaded),
+            isIdle: isIdle(controller),
+          },
         }),
         partition,
         synchronized,

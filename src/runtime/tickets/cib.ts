@@ -1,6 +1,5 @@
 import type { Partition } from '../../../gen/ticket/candidacy.ts'
 import type { Shutdown, WriteOutcome } from '../../../gen/ticket/cib-writer.ts'
-import type { StopNeed } from '../../../gen/ticket/messages.ts'
 
 /** The state of one ticket that a site writes to its CIB. */
 export interface Grant {
@@ -26,7 +25,7 @@ export interface Survey {
   readonly grants: Readonly<Record<string, number | null>>
   /** The fields of `SiteMeasured`, with a need for each ticket that resources depend on. It is absent if the CIB may be outdated. */
   readonly measured?: {
-    readonly needs: Readonly<Record<string, StopNeed>>
+    readonly needs: Readonly<Record<string, { readonly time: number; readonly holds: boolean }>>
     readonly epoch: number
     readonly isIdle: boolean
     readonly outlivesMember?: boolean

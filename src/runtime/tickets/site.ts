@@ -1,5 +1,4 @@
 import type { Agreement } from '../../../gen/ticket/members/lists.ts'
-import type { StopNeed } from '../../../gen/ticket/messages.ts'
 import { allowsTakeOver, type ClusterSurvey, type TakeOver } from '../../../gen/ticket/site-status.ts'
 import { mapOf, rec, same, type Value } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
@@ -50,7 +49,7 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
   function reportNeed(ticket: string, host: ServedHost, { measured }: Survey): void {
     if (!measured || viewOf(host).manual) return
     const { needs, epoch, isIdle, outlivesMember = false } = measured
-    const { time, holds } = Object.hasOwn(needs, ticket) ? (needs[ticket] as StopNeed) : { time: 0, holds: false }
+    const { time, holds } = (Object.hasOwn(needs, ticket) && needs[ticket]) || { time: 0, holds: false }
     const signal = rec({ kind: 'SiteMeasured', need: rec({ time, holds }), epoch, isIdle, outlivesMember })
     if (!same(signal, reported.get(host) ?? null)) host.sendSignal(signal)
     reported.set(host, signal)
