@@ -192,7 +192,7 @@ export const $hashes = {
   'ticket/cib-writer.TicketWriter': 'a0217cf3289d94fcb176480e4f71b2f95a5911c85d32e879479b381912b0d2d5',
   'ticket/config-exchange.ConfigExchange': '72c3fa8054525aece8512ad4ffd2870bf9512aff7914eb3e0677a2f8aabaeb2c',
   'ticket/config-replication.ConfigReplica': '6200ec665b1aa40852f562c00d1ca6e5e2a45d1dd36035de6742d2b7c481ae8f',
-  'ticket/forwarder.Forwarder': '4255df4499ffaaaaaf0cf8cef8da832d3fa91e12d9d9f924f1ad52ab87429630',
+  'ticket/forwarder.Forwarder': '60587aa81b47ca8be6bb485247ea313c7dd47809f2663ed92a31fd10ebe6614a',
   'ticket/manual.ManualTicket': 'c1c1df17c413ec619dbf16b88ecdadf9838a986dd7997616000ee23674d1d989',
   'ticket/members/registry-members.RegistryMembers': 'a311f290d1de1665c9f0c4951aabedb7c47821d1cd719bd4b7efa22ab5ba0072',
   'ticket/models/config-replication.ReplicatingSite':
@@ -227,7 +227,7 @@ export const $hashes = {
   'ticket/properties/convergence.TicketConverges': '1a18d44d7aaa61e5534903b865e380d7057fcac217fd7bd135847ad7d66208f1',
   'ticket/properties/convergence.TicketUse': '81999814a3442e974216a272d432d74f3da20eacca4af564fbfab24dd3de1c58',
   'ticket/site-status.SiteSurvey': '08b38b90c958ead1fd50923656deb47e828fb249573bc22907c50ae1d014ca39',
-  'ticket/ticket.Ticket': 'fb7e28c518aa2be4f5f381c435e0778c686bf1569bef6e7c531cfee69985ff5e',
+  'ticket/ticket.Ticket': '1c176bfa4fab63355eefd29043f1d6b80f380bbcf262cfb019f3d7fe317d1a53',
   'totem/envelope.Sessions': '8ab8ec82b30c9606b18398b799a1e354b9a92264a4bb80e9d01c60e3cde6911d',
   'totem/evs.Evs': 'f8bb0e330229d74ea7a65497194ba8dafd489d4943e5d7b3998ebb56c24b473f',
   'totem/knet.Links': 'fa3451567af0833d07a6a0513cba8d421c171d43afcf7ab33e1c642210b13eb0',

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { alter, dropKeys, emptyMap, emptySet, has, keysOf, put, without } from '../../src/core/ops.ts'
+import { alter, dropKeys, emptyMap, emptySet, has, keysOf, put, size, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -16,7 +16,7 @@ import {
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { $hashes } from '../hashes.ts'
 import {
@@ -156,30 +156,21 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
     3,
     has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '45:51').owners, peer),
   )) return x.refuse(3)
+  const rest = without(valueAt(state.errands, command, '46:16').owners, setOf<NodeId>([peer]))
   matched: {
     if (progress === 'Accepted') {
       state.errands = x.wrote(
         4,
-        put(state.errands, command, alter(valueAt(state.errands, command, '49:9'), { silences: -1 })),
+        put(state.errands, command, alter(valueAt(state.errands, command, '50:9'), { silences: -1 })),
       )
-      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '50:9'))
+      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '51:9'))
       break matched
     }
     {
-      if (x.asked(
-        5,
-        (progress === 'NotOwner' || command === 'ToEndHold') &&
-          !same(valueAt(state.errands, command, '52:66').owners, setOf<NodeId>([peer])),
-      )) {
+      if (x.asked(5, (progress === 'NotOwner' || command === 'ToEndHold') && size(rest) !== 0)) {
         state.errands = x.wrote(
           6,
-          put(
-            state.errands,
-            command,
-            alter(valueAt(state.errands, command, '52:109'), {
-              owners: without(valueAt(state.errands, command, '53:9').owners, setOf<NodeId>([peer])),
-            }),
-          ),
+          put(state.errands, command, alter(valueAt(state.errands, command, '53:80'), { owners: rest })),
         )
         break matched
       }
@@ -205,7 +196,7 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
       }
       break matched
     }
-    unmatched('46:5')
+    unmatched('47:5')
   }
 }
 
@@ -241,9 +232,9 @@ const sites: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 74, column: 5, text: 'outstanding := outstanding - { command }', field: 'errands' },
   /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'pending.timeouts <= config.retries - 1' },
   /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'command in keys(outstanding) and peer in outstanding[command].owners', reason: 'no such command is outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 49, column: 9, text: 'outstanding[command].timeouts := -1', field: 'errands' },
-  /* 5 */ { kind: 'where', file, line: 52, column: 15, text: '(progress == NotOwner or command == ToEndHold) and outstanding[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 52, column: 109, text: 'outstanding[command].owners := outstanding[command].owners - { peer }', field: 'errands' },
+  /* 4 */ { kind: 'assign', file, line: 50, column: 9, text: 'outstanding[command].timeouts := -1', field: 'errands' },
+  /* 5 */ { kind: 'where', file, line: 53, column: 15, text: '(progress == NotOwner or command == ToEndHold) and rest != {}' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 80, text: 'outstanding[command].owners := rest', field: 'errands' },
 ]
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {

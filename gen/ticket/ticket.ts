@@ -1372,13 +1372,13 @@ function onClockStepped(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onAck(
   x: TicketWork,
-  { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival, holds }: Ack,
+  { request, leader: owner, term: theirs, round: echoed, blank, offer: rival, holds }: Ack,
   peer: NodeId,
 ): void {
   const { self, state } = x
   if (x.asked(
     354,
-    state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
+    state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && echoed === state.round,
   )) {
     if (x.asked(355, holds && state.asksForHold)) {
       noteHolder(x, peer)
@@ -1392,7 +1392,7 @@ function onAck(
       (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
   )) return x.refuse(356)
   // the acknowledgement is for another heartbeat
-  if (!x.asked(357, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(357)
+  if (!x.asked(357, request !== 'OfHeartbeat' || owner === self && echoed === state.round)) return x.refuse(357)
   if (!x.asked(358, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(358) // this site is being retired
   // the lease is over
   if (!x.asked(
@@ -2356,7 +2356,7 @@ function sendHeartbeat(x: TicketWork): void {
 function noteSuccessor(x: TicketWork, peer: NodeId): void {
   const { state } = x
   state.deserters = x.wrote(98, union(state.deserters, setOf<NodeId>([peer])))
-  if (x.asked(99, isMajority(x, state.deserters))) {
+  if (x.asked(99, !isMajority(x, without(members(x), state.deserters)))) {
     endLease(x)
   }
 }
@@ -3749,7 +3749,7 @@ const sitesOfTicket: readonly Site[] = [
   /* 96 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 88, column: 10, text: 'isHeld() and granted and left(expires) > 0s', reason: 'only a majority can renew the lease' },
   /* 97 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 90, column: 5, text: 'stepped := false', field: 'stepped' },
   /* 98 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 110, column: 5, text: 'deserters := deserters + { peer }', field: 'deserters' },
-  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 111, column: 8, text: 'isMajority(deserters)' },
+  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 111, column: 8, text: 'not isMajority(members() - deserters)' },
   /* 100 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 169, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
   /* 101 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 175, column: 8, text: 'guardsUpdates()' },
   /* 102 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 181, column: 5, text: 'confirmed := true', field: 'confirmed' },
@@ -4004,10 +4004,10 @@ const sitesOfTicket: readonly Site[] = [
   /* 351 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 41, column: 15, text: 'promiseCoversStop() or config.likeBoothd and config.acquireAfter == 0s' },
   /* 352 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 8, text: 'config.assisted' },
   /* 353 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 102, column: 5, text: 'stepped := true', field: 'stepped' },
-  /* 354 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 116, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 354 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 116, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and echoed == round' },
   /* 355 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'holds and asksForHold' },
   /* 356 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 120, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
-  /* 357 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 123, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 357 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 123, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and echoed == round', reason: 'the acknowledgement is for another heartbeat' },
   /* 358 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 125, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
   /* 359 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 126, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
   /* 360 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 128, column: 5, text: 'acked := acked + { peer }', field: 'acked' },

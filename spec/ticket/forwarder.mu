@@ -43,14 +43,14 @@ machine Forwarder {
 
   on Forwarded(command, progress) from peer {
     when command in keys(outstanding) and peer in outstanding[command].owners else "no such command is outstanding"
+    let rest = outstanding[command].owners - { peer }
     match progress {
       Accepted => {
         // The next poll is not a retransmission, so it brings the count to 0.
         outstanding[command].timeouts := -1
         arm poll(command) for min(config.timeout, config.follow)
       }
-      _ where (progress == NotOwner or command == ToEndHold) and outstanding[command].owners != { peer } => outstanding[command].owners :=
-        outstanding[command].owners - { peer }
+      _ where (progress == NotOwner or command == ToEndHold) and rest != {} => outstanding[command].owners := rest
       NotOwner => {
         finish(command)
         emit Answered(result: Redirect(peer))

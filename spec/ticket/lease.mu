@@ -108,19 +108,19 @@ part of Ticket {
   /// An owner whose clocks all stood still in a pause learns only from the others that its lease has ended.
   routine noteSuccessor(peer: Node) {
     deserters := deserters + { peer }
-    if isMajority(deserters) { endLease() }
+    if not isMajority(members() - deserters) { endLease() }
   }
 
-  on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival, holds) from peer in Init, Leader {
+  on Ack(request, leader: owner, term: theirs, round: echoed, blank, offer: rival, holds) from peer in Init, Leader {
     // An acknowledgement that arrives after the majority still carries the offer of its site.
-    if phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round {
+    if phase == Leader and request == OfHeartbeat and theirs == term and echoed == round {
       if holds and asksForHold { noteHolder(peer) }
       recordOffer(rival, peer)
     }
     when asked == Some(request)
       and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)
       else "no such acknowledgement is awaited"
-    when request != OfHeartbeat or owner == Some(self) and theirRound == round
+    when request != OfHeartbeat or owner == Some(self) and echoed == round
       else "the acknowledgement is for another heartbeat"
     when request != OfHeartbeat or mayOwn(self) else "this site is being retired"
     when request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s

@@ -35,7 +35,7 @@ describe('a machine that queries the remaining time of a timer', () => {
       { incarnation: 0, changes: true, onHalt: why => expect(why).toBeUndefined() },
     )
     host.start()
-    host.deliver(2, rec({ kind: 'Heartbeat', term: 0, validFor: 5000, round: 0, incarnation: 0 }))
+    host.deliver(2, rec({ kind: 'Heartbeat', term: 0, validFor: 5000, round: 0, incarnation: 0, holds: null }))
     clock.run(clock.now() + 1500)
     host.deliver(2, rec({ kind: 'AskStatus' }))
     expect(sent.at(-1)).toMatchObject({ kind: 'MyIndex', leader: 2, validFor: 3500 })

@@ -37,6 +37,10 @@ model ScriptedBidder of ScriptedRegistry {
 model ScriptedFloater of ScriptedBidder {
   nodes tested { floating: true, inquires: true }
 }
+model ScriptedAmongFour of ScriptedRegistry {
+  nodes tested { arbitrators: { 3, 4 } }
+  nodes others: 3 of Mutes
+}
 model ScriptedArbitrator of ScriptedRegistry {
   nodes tested { sites: { 2, 3 }, arbitrators: { 1 } }
 }

@@ -32,7 +32,7 @@ mutant RevokesUnconfirmed of Ticket on SitesWriteFails {
 
 /// An owner whose lease has just expired helps the other site to a majority.
 mutant VotesWhileStopping of Ticket on SitesRegroup {
-  change `if withholdsVoteWhileActive() and active { arm hold for max(left(hold), config.acquireAfter) }` to ``
+  change `if withholdsVoteWhileActive() and active { arm hold for max(left(hold), stopTime()) }` to ``
   caught by once
 }
 

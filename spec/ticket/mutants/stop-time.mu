@@ -19,7 +19,7 @@ mutant ConsentsAtOnce of Ticket on StopLengthened {
 
 /// The promise to a site in maintenance mode ends like any other.
 mutant HoldExpires of Ticket on HoldOutlastsRestart {
-  change `if held is Some(it) { arm expires for config.timeout` to `if held is Some(it) and false { arm expires for config.timeout`
+  change `on expires in Follower { if held is Some(it)` to `on expires in Follower { if held is Some(it) and false`
   caught by once
 }
 

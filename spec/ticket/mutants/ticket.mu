@@ -14,7 +14,7 @@ mutant VotesWhileValid of Ticket on TicketRegistryReboot {
 
 /// The owner extends its lease when it asks, and not when a majority has answered (upstream cac04ae).
 mutant ExtendsWhenItAsks of Ticket on TicketRegistryReboot {
-  change `arm pendingLease` to `arm pendingLease arm expires`
+  change `mod config.rounds arm pendingLease` to `mod config.rounds arm pendingLease arm expires`
   caught by oneOwner
 }
 
@@ -27,7 +27,7 @@ mutant ForgetsItsPromise of Ticket on TicketRegistryReboot {
 /// A heartbeat carries the remainder of the lease, as boothd's does. A follower that misses the update then promises a shorter lease
 /// than the owner has.
 mutant TellsWhatIsLeft of Ticket on TicketRegistryReboot {
-  change `let valid = if promisesFullLease() then config.expire else left(expires)` to `let valid = left(expires)`
+  change `let valid = if promisesFullLease() then config.expire + stopTime() else left(expires)` to `let valid = left(expires)`
   caught by oneOwner
 }
 

@@ -2,7 +2,7 @@
 
 use ticket/messages: Request, AskStatus, MyIndex, RequestVote, VoteFor, Heartbeat, Update, Revoke, Ack, Rejected,
   Answered, Elected, WriteTicket, Delegate
-use ticket/models/scripted: ScriptedRegistry, ScriptedBooth, ScriptedArbitrator
+use ticket/models/scripted: ScriptedRegistry, ScriptedBooth, ScriptedArbitrator, ScriptedAmongFour
 
 fn beat(term: int, round: int): Heartbeat = Heartbeat(term, validFor: 120s, round)
 fn ack(request: Request, term: int, round: int): Ack = Ack(request, leader: Some(1), term, round, blank: false)
@@ -50,6 +50,20 @@ scenario "a registry's owner times its lease from the heartbeat, and loses it wi
   settle for 20s
   forge beat(9, 2) from 2 to 1
   expect sent(Ack) == [ack(OfHeartbeat, 9, 2) with { leader: Some(2) }]
+}
+
+scenario "an owner ends its lease when half of the members follow a successor" on ScriptedAmongFour {
+  run GrantTicket(immediate: true) at 1
+  forge vote(1, 0) from 2 to 1
+  forge vote(1, 0) from 3 to 1
+  forge ack(OfHeartbeat, 0, 1) from 2 to 1
+  forge ack(OfHeartbeat, 0, 1) from 3 to 1
+  forge ack(OfHeartbeat, 0, 2) from 2 to 1
+  forge ack(OfHeartbeat, 0, 2) from 3 to 1
+  forge Rejected(TermStillValid, Some(2), 1, 50s) from 2 to 1
+  expect 1.granted
+  forge Rejected(TermStillValid, Some(2), 1, 50s) from 3 to 1
+  expect not 1.granted
 }
 
 scenario "an owner that has moved to a later term says so when it asks again" on ScriptedRegistry {

@@ -4,7 +4,6 @@ import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import { readKeyFile } from '../../os/trust.ts'
-import { controlPath } from '../../runtime/control/control.ts'
 import {
   isLoopback,
   type Listen,
@@ -20,7 +19,6 @@ import type { TlsSettings } from '../../runtime/ring/tls/links.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNodes } from '../../runtime/tickets/configure.ts'
 import { findCib, installedTarget } from '../../runtime/tickets/find-cib.ts'
-import { introduction } from '../../runtime/tickets/introduction.ts'
 import { type Member, startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../spec-loader/load.ts'
 import { exitCodeOf, localNodeOf, logger, untilExit } from '../shared/daemon.ts'
@@ -78,7 +76,6 @@ export async function run(options: NodeOptions): Promise<number> {
   const log = logger(self, own.ip, options.json === true)
   protectFromLoad({}, log)
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
-  const control = options.control ?? controlPath(folder)
   try {
     const key = keyOf(conf)
     const member = await startMember({
@@ -92,12 +89,11 @@ export async function run(options: NodeOptions): Promise<number> {
       log,
       reread: () => reread(options),
       drawIncarnation: () => randomInt(1, 2 ** 31),
-      control,
+      control: options.control,
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: ({ tickets }) => Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       services: [
         boothServices(options, { self, key, command: target?.(), folder }),
-        member => (cib ? [introduction(member, cib, path.resolve(control))] : []),
         member => metricsServer(member, metrics),
       ],
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),

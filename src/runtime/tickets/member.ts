@@ -9,10 +9,12 @@ import { counted } from '../../core/lists.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TracesStatus } from '../../trace/rechecks.ts'
+import { controlPath } from '../control/control.ts'
 import { type Assembly, type Daemon, type DaemonOptions, startDaemon } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Failure } from '../protocol/errors.ts'
 import { ticketNodes } from './configure.ts'
+import { introduction } from './introduction.ts'
 import { ticketMetrics } from './metrics.ts'
 import { type Network, type NetworkOptions, openNetwork } from './network.ts'
 import { planReload } from './reload.ts'
@@ -125,6 +127,8 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
     },
   ])
   await configure(conf)
+  if (options.cib)
+    daemon.serve([introduction(clock, tickets, options.cib, options.control ?? controlPath(options.folder))])
   for (const more of options.services ?? [])
     daemon.serve(await more({ ...network, daemon, hosts, tickets, conf: () => conf }))
   log('started', `${countOf(conf)}, on ${address}:${tls?.port ?? port}`)

@@ -141,6 +141,12 @@ test('a change that a disjoint quorum of a new nodelist has missed returns with 
   expect(log).toMatch(/a4: formed ring \S+ with 2 4.*a4: CIB synchronised: epoch 1 \S+ \S+ replaces epoch 0/s)
 })
 
+test('a resumed owner yields at once to a successor that half of the members follow', async () => {
+  const { violation, log } = await replay('resumed-among-four', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/102\.\d+s a1 booth: shop: not granted here/)
+})
+
 test.each([
   ['drain-after-hidden-pause', 'a1 booth: shop: waiting for its resources to stop'],
   ['late-digest', 'a2: a1 has computed another plan'],

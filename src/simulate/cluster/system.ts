@@ -17,7 +17,7 @@ import { filesOf } from './delays.ts'
 import { failure } from './disk.ts'
 import { memoryOf } from './memory.ts'
 import type { Unit } from './schedule.ts'
-import { type Datagram, faultOn, type Machine, memberOf, type Process, type World } from './world.ts'
+import { type Datagram, faultOn, folders, type Machine, memberOf, type Process, type World } from './world.ts'
 
 /** The wall-clock time at which each run begins. */
 export const epoch = Date.UTC(2026, 0, 1)
@@ -56,10 +56,11 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
       }
       return { sendLine: () => undefined, deliver: () => undefined, close }
     },
-    ask: async (_, body, ms = 5000) => {
+    ask: async (socket, body, ms = 5000) => {
+      const unit = socket.startsWith(folders.booth) ? 'booth' : 'node'
       const awake = (): Promise<void> => new Promise(clock.soon)
       await awake()
-      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, 'node', body).finally(awake))
+      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, unit, body).finally(awake))
       if (answer === undefined) throw new Error(`no answer in ${ms} ms`)
       return answer
     },

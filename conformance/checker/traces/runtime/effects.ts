@@ -36,7 +36,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'QuorumReported', 'QuorumForwarded', 'NodeListChanged', 'ExpectedVotesChanged', 'Answered', 'Info', 'NoInfo',
     'VotesReported', 'CfgAnswered', 'ShutdownProposed', 'ShutdownVetoed', tags.RequestAnswered, 'FenceAnswer', 'AttributeUpdated',
     'TicketStopped', 'Declined', 'HandedOver', 'RevokeCompleted', 'MembersUnsettled', 'MembersForced',
-    'SatellitesSteered', 'Attached', 'Detached', 'Synchronized', 'MemberCalled', 'MemberAnswered',
+    'SatellitesSteered', 'Attached', 'Detached', 'Synchronized', 'MemberCalled', 'MemberAnswered', 'HoldEnded', 'ConsentAnswered',
   ],
   'exits, reloads and changes of peers or keys': [
     tags.ReadyToExit, 'MayExit', 'WritesDone', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
