@@ -167,8 +167,10 @@ import {
   SaveCommitStateShape,
   type Uncommitted,
   UncommittedShape,
+  passedOver,
   presumedCommitted,
   upToDate,
+  usedBefore,
 } from '../cluster/replication/commits.ts'
 import {
   type CibWanted,
@@ -1888,8 +1890,8 @@ function adoptCommitState(x: ReplicatorWork): void {
   if (x.asked(61, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:114:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:115:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:128:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:129:17'),
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
@@ -2632,12 +2634,12 @@ function ownCommitState(x: ReplicatorReading): CommitState {
  */
 function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holder: NodeId): boolean {
   return other.restored &&
-    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:87:33').revision) &&
+    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:101:33').revision) &&
     (!has(state.inUse, holder) ||
       undoesUsedChange(
         state.protocol,
         other,
-        valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:88:69'),
+        valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:102:69'),
       ))
 }
 
@@ -2646,15 +2648,10 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
   const states = dropKeys(dropKeys(state.commitOffers, state.outsiders), overruled(x))
   const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
-  const doubtful = only(keysOf(open), n2 => upToDate(states).values.some(other2 => mayHaveReplaced(x, other2, n2)))
-  return union(
-    doubtful,
-    setOf<NodeId>(
-      pairs(open).filter(
-        ([n3, one2]) => dropKeys(upToDate(states), doubtful).values.some(other3 => other3.usedOn > one2.usedOn)
-      ).map(([n3, one2]) => n3),
-    ),
-  )
+  const passed = knowsAuthority(state.protocol) ? passedOver(open, states) : emptySet<NodeId>()
+  const current = dropKeys(upToDate(states), passed)
+  const doubtful = only(keysOf(open), n2 => current.values.some(other2 => mayHaveReplaced(x, other2, n2)))
+  return union(union(passed, doubtful), usedBefore(open, dropKeys(current, doubtful)))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2673,8 +2670,8 @@ function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:103:21'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:104:45'))
+    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:117:21'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:118:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2878,34 +2875,34 @@ const sitesOfReplicator: readonly Site[] = [
   /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 269, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
   /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 284, column: 8, text: 'now != given' },
   /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 304, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 57, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 58, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 76, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 108, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 111, column: 8, text: 'holders == []' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 119, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 129, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
-  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 140, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 141, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 143, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 8, text: 'replicas == { self }' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 159, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 15, text: 'order is Revise(_)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 163, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 169, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 177, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 177, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 181, column: 10, text: 'not older(stored, one.revision)' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 183, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 71, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 79, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 80, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 81, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 82, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 83, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 84, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 85, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 86, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 90, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 122, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 125, column: 8, text: 'holders == []' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 143, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
+  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 154, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 155, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 8, text: 'replicas == { self }' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 172, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 173, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 175, column: 15, text: 'order is Revise(_)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 177, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 183, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 195, column: 10, text: 'not older(stored, one.revision)' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 197, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
@@ -3004,8 +3001,8 @@ const sitesOfReplicator: readonly Site[] = [
   /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
   /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
   /* 174 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 51, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 52, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 65, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
   /* 177 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
   /* 178 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
   /* 179 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },

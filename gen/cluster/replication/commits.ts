@@ -1,9 +1,9 @@
 // Written by `npm run gen` from spec/cluster/replication/commits.mu. Do not edit.
 
 import type { NodeId } from '../../../src/core/machine.ts'
-import { keepPairs } from '../../../src/core/ops.ts'
+import { dropKeys, keepPairs, pairs, union } from '../../../src/core/ops.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import { type RequestKey, RequestKeyShape } from '../../cluster/replication/storage.ts'
 import { type CommitState, CommitStateShape, type Revision, RevisionShape, older } from '../../cluster/revisions.ts'
 
@@ -60,4 +60,34 @@ export function presumedCommitted(revision: Revision): CommitState {
 /** The members that have every committed revision, or one that wins against it. */
 export function upToDate(states: SortedMap<NodeId, CommitState>): SortedMap<NodeId, CommitState> {
   return keepPairs(states, (n, one) => !states.values.some(other => older(one.revision, other.committed)))
+}
+
+/** The members of `some` whose revision was last used on an earlier ring than that of one of the `others`. */
+export function usedBefore(
+  some: SortedMap<NodeId, CommitState>,
+  others: SortedMap<NodeId, CommitState>,
+): SortedSet<NodeId> {
+  return setOf<NodeId>(
+    pairs(some).filter(([n, one]) => others.values.some(other => other.usedOn > one.usedOn)).map(([n, one]) => n),
+  )
+}
+
+/**
+ * Whether `one` may lack a commit of `other`, although its revision is newer. After a crash, a later ring can have a lower number.
+ */
+export function mayLackCommit(one: CommitState, other: CommitState): boolean {
+  return other.restored && older(one.committed, other.committed) && !same(other.committed.ring, one.revision.ring)
+}
+
+/**
+ * The `open` members that another ring has passed over, with a commit or by using another revision. They neither win nor cast doubt.
+ */
+export function passedOver(
+  open: SortedMap<NodeId, CommitState>,
+  states: SortedMap<NodeId, CommitState>,
+): SortedSet<NodeId> {
+  const behind = setOf<NodeId>(
+    pairs(open).filter(([n, one]) => states.values.some(other => mayLackCommit(one, other))).map(([n, one]) => n),
+  )
+  return union(behind, usedBefore(open, dropKeys(upToDate(states), behind)))
 }

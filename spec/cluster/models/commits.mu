@@ -61,3 +61,25 @@ model CommittedInPair of ClusterGuarantees {
     Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.ownCommitState.committed.epoch > 0
   expect holds, distinct 46_782
 }
+
+/// Two rings in turn end with an uncommitted change. The holder of the first has restarted, which must not make its change win.
+model AbandonedTwice of AbandonedAtRestart {
+  world {
+    operator Tear(alone in { 1, 3 }) at room <= 2
+    operator Kill at { 1, 3 } <= 2
+    operator Command(wish in { Replace }) at { 1, 2 } <= 2
+  }
+  within uncommitted: forall n in members: not n.up or n.commitState == None or n.ownCommitState.committed.epoch == 0
+  expect holds, distinct 42_563
+}
+
+/// A quorum of disks has an unconfirmed change, and only node 3 has recorded that. Node 1 has restarted, so its ring with node 2 does
+/// without the change. When node 3 returns, the change cannot be told from an acknowledged one, and takes effect.
+model CommittedUnnoticed of AbandonedAtRestart {
+  world {
+    operator Tear(alone in { 3 }) at room <= 1
+    operator Kill at { 1, 3 } <= 2
+    operator Command(wish in { Replace }) at { 2 } <= 1
+  }
+  expect violated neverRevived
+}

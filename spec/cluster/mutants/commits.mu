@@ -2,7 +2,7 @@
 
 use cluster/replication: Replicator
 use cluster/models/sick-disks: UsedChangeUndone
-use cluster/models/commits: AbandonedAtRestart, AbandonedChange, CommittedInPair, CommittedOnOneDisk
+use cluster/models/commits: AbandonedAtRestart, AbandonedChange, AbandonedTwice, CommittedInPair, CommittedOnOneDisk
 
 /// The newest revision always wins.
 mutant RevivesAbandonedChange of Replicator on AbandonedChange {
@@ -38,5 +38,11 @@ mutant UndoesUsedChange of Replicator on UsedChangeUndone {
 /// It does so if it has an earlier uncommitted change itself.
 mutant UndoesLaterUsedChange of Replicator on UsedChangeUndone {
   change `undoesUsedChange(protocol,` to `undoesUsedChange(11,`
+  caught by neverRevived
+}
+
+/// A restarted node with an abandoned change casts doubt on the change of a later ring, and wins.
+mutant AbandonedCastsDoubt of Replicator on AbandonedTwice {
+  change `then passedOver(open, states)` to `then keys(open) - keys(open)`
   caught by neverRevived
 }

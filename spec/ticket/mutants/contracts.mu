@@ -32,7 +32,7 @@ mutant BacksAnyList of Ticket on LeaseOnAnyList {
 
 /// A step of the list does not wait for the leases of the earlier one.
 mutant StepsPastLease of RegistryMembers on ListGrows {
-  change `and it.stored and it.settled` to `and it.stored`
+  change `and it.steady and it.settled` to `and it.steady`
   caught by listContract
 }
 

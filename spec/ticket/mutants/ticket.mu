@@ -28,6 +28,7 @@ mutant ForgetsItsPromise of Ticket on TicketRegistryReboot {
 /// than the owner has.
 mutant TellsWhatIsLeft of Ticket on TicketRegistryReboot {
   change `let valid = if promisesFullLease() then config.expire + stopTime() else left(expires)` to `let valid = left(expires)`
+  change `promise(peer, theirs, leaseOf(peer, validFor))` to `promise(peer, theirs, validFor)`
   caught by oneOwner
 }
 

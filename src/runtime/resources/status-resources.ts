@@ -4,6 +4,7 @@ import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { lastAction, runs, showsFailure } from '../../../gen/cluster/outcomes.ts'
 import { withNodeHistory } from '../../../gen/cluster/peers.ts'
 import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
+import { statusUnknown } from '../../../gen/policy/ocf.ts'
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Resource, type SchedulerNode, stopped } from '../../../gen/policy/state.ts'
@@ -230,8 +231,13 @@ function isPromoted({ outcomes }: History): boolean {
   return last?.task === 'promote' ? last.code === 0 : last?.code === 8
 }
 
-/** The last failure outlasts the recovery, so it counts only while no result has followed it. */
-function isFailed({ outcomes }: History): boolean {
+/**
+ * The last failure outlasts the recovery, so it counts only while no result has followed it. A monitor's failure that was cleared still
+ * counts until the next result, because nothing has shown that the resource is well.
+ */
+function isFailed({ outcomes, cleanedUp }: History): boolean {
+  const monitors = outcomes.items.filter(one => one.interval > 0)
+  if (monitors.some(one => one.status === statusUnknown) || (cleanedUp && monitors.length === 0)) return true
   const done = outcomes.items.filter(one => one.status >= 0 && one.status !== statuses.cancelled)
   return done.some((one, at) => showsFailure(one) && (!one.latest || at === done.length - 1))
 }

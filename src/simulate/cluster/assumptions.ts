@@ -1,6 +1,6 @@
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
-import { hasGrant, inMaintenance, isQuorate, ticketAt } from './daemon-state.ts'
+import { hasGrant, inMaintenance, isQuorate, ticketAt, wantsToFence } from './daemon-state.ts'
 import { votersAt } from './registry-files.ts'
 import { type Fault, isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
@@ -184,7 +184,8 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const { booth } = world.setup
   if (isUnsettled(world, site) || machines.some(inMaintenance)) return false
   const [faults, fenceable] = [faultsAt(world, site), canBeFenced(world, site)]
-  if (!isRunning(machine, 'node')) return fenceable
+  // No resource is stopped on a node that waits to be fenced.
+  if (!isRunning(machine, 'node') || machines.some(one => wantsToFence(one, machine))) return fenceable
   const delaysDependent = (agent: RunningAgent) => booth?.dependents.has(agent.faultyResource ?? '')
   const stopsInTime =
     !machines.some(one => [...one.agents].some(delaysDependent)) &&

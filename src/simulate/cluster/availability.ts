@@ -102,7 +102,8 @@ function hasHealthyQuorum(world: World, machine: Machine): boolean {
   const { twoNode, device } = currentConf.quorum
   // A device casts its vote only some time after the first ring.
   const isCast = (replicatorAt(machine)?.ringVotes?.total ?? 0) > membersOf(machine).length
-  const deviceVotes = device !== undefined && isCast && !hadFault(world, machine, ['device-unreachable'], 0)
+  const isReached = healthy.every(one => !hadFault(world, one, ['device-unreachable'], 0))
+  const deviceVotes = device !== undefined && isCast && isReached
   return 2 * healthy.length + Number(twoNode === true || deviceVotes) > machines.length
 }
 

@@ -26,6 +26,12 @@ export function replicatorAt({ processes }: Machine): ReplicatorState | undefine
   return host && machineState(host.node, host.state(), 'Replicator')
 }
 
+export function wantsToFence({ processes }: Machine, target: Machine): boolean {
+  const host = processes.get('node')?.host
+  const rotations = host && machineState(host.node, host.state(), 'FenceScheduler')?.rotations.values
+  return rotations?.some(({ request }) => request.name === target.name && request.action !== 'on') ?? false
+}
+
 /** Whether Totem is neither gathering nor recovering. The controller learns of a new ring only afterwards. */
 export function isOperational({ processes }: Machine): boolean {
   const host = processes.get('node')?.host

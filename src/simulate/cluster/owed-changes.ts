@@ -4,6 +4,7 @@ import { ignoresQuorum } from '../../../gen/cluster/authority.ts'
 import { isFencingEnabled } from '../../../gen/cluster/gate/limits.ts'
 import { type Announce, ringNodesOf } from '../../../gen/cluster/messages.ts'
 import type { Acknowledged, InForce } from '../../../gen/cluster/properties.ts'
+import { same } from '../../core/value.ts'
 import { clusterAt, membersAt } from './daemon-state.ts'
 import { isIsolated } from './fabric.ts'
 import { diskKinds } from './schedule.ts'
@@ -22,6 +23,7 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
   const excused = new Set<Site>()
   /** The machines whose disks have the last acknowledged change. */
   const copies = new Map<Site, Set<Machine>>()
+  const founders = new Map<Site, InForce['ring']>()
   const [witnesses, forgetful] = [new WeakSet<Process>(), new Set<Machine>()]
 
   function excuse(site: Site, why: string): void {
@@ -43,8 +45,11 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     const cib = clusterAt(machine)?.cib
     witnesses.add(process)
     forgetful.delete(machine)
-    if (revision.epoch === 0 && revision.ring.seq === ring.seq && copies.has(site))
-      excuse(site, 'a ring of empty folders has founded a cluster')
+    if (revision.epoch === 0 && revision.ring.seq === ring.seq) {
+      if (copies.has(site) || !same(founders.get(site) ?? ring, ring))
+        excuse(site, 'a ring of empty folders has founded a second cluster')
+      founders.set(site, ring)
+    }
     if (!hadFault(world, machine, diskKinds, 0)) copies.get(site)?.add(machine)
     const apart = site.machines.filter(one => one.on && !membersAt(machine)?.has(one.nodeid))
     const onlyIsolates = site.unfences || apart.some(isIsolated)
