@@ -63,14 +63,15 @@ model CommittedInPair of ClusterGuarantees {
 }
 
 /// Two rings in turn end with an uncommitted change. The holder of the first has restarted, which must not make its change win.
+/// Node 3 brings no commit to node 1, because that is the subject of `CommittedUnnoticed`.
 model AbandonedTwice of AbandonedAtRestart {
   world {
     operator Tear(alone in { 1, 3 }) at room <= 2
     operator Kill at { 1, 3 } <= 2
     operator Command(wish in { Replace }) at { 1, 2 } <= 2
   }
-  within uncommitted: forall n in members: not n.up or n.commitState == None or n.ownCommitState.committed.epoch == 0
-  expect holds, distinct 42_563
+  within apart: not (3.up and 3.commitState != None and 3.ownCommitState.committed.epoch > 0 and 1 in 3.replicas)
+  expect holds, distinct 111_465
 }
 
 /// A quorum of disks has an unconfirmed change, and only node 3 has recorded that. Node 1 has restarted, so its ring with node 2 does

@@ -38,6 +38,7 @@ mutant UndoesUsedChange of Replicator on UsedChangeUndone {
 /// It does so if it has an earlier uncommitted change itself.
 mutant UndoesLaterUsedChange of Replicator on UsedChangeUndone {
   change `undoesUsedChange(protocol,` to `undoesUsedChange(11,`
+  change `then passedOver(open, states)` to `then keys(open) - keys(open)`
   caught by neverRevived
 }
 

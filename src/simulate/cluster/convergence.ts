@@ -63,6 +63,9 @@ export function watchConvergence(
     const lists = world.sites.map(site => votersAt(world, site.machines[0] as Machine))
     const up = members(hosts.filter(one => lists.every(list => list.includes(one))))
     if (lists.some(({ length }) => (booth?.manual ? up.length < length : 2 * up.length <= length))) return true
+    // A new member counts for a new owner only once it has heard from each site.
+    const voters = up.filter(one => !isBlank(one.machine))
+    if (world.faults.size > 0 && lists.some(({ length }) => 2 * voters.length <= length)) return true
     const holder =
       world.sites[booth?.conf.members.findIndex(({ ip }) => up.some(one => one.status.heldBy === ip)) ?? -1]
     const isOff = holder?.machines.every(one => !one.on && faultOn(world, one, 'power-off')) === true
@@ -108,4 +111,9 @@ function believesItOwns(machine: Machine): boolean {
   const host = process?.host
   const view = host && viewOf(host)
   return view?.phase === 'Leader' && view.granted
+}
+
+function isBlank({ processes }: Machine): boolean {
+  const host = processes.get('booth')?.host
+  return host !== undefined && viewOf(host).blank
 }
