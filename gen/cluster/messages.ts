@@ -195,6 +195,7 @@ export type ClusterRequest =
   | Rec & { readonly kind: 'Fence'; readonly node: NodeId; readonly action: string }
   | Rec & { readonly kind: 'FenceAtOnce'; readonly node: NodeId; readonly action: string }
   | Rec & { readonly kind: 'Retire' }
+  | Rec & { readonly kind: 'StopAll' }
   | Rec & { readonly kind: 'Barrier' }
   | Rec & { readonly kind: 'ConfirmRole'; readonly confirmation: RoleConfirmation }
   | Rec & { readonly kind: 'SetFailCount'; readonly node: NodeId; readonly entry: FailCountEntry }
@@ -784,6 +785,7 @@ export const ClusterRequestShape: EnumShape = {
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }],
     },
     { name: 'Retire', source: 'RequestShutdown', fields: [] },
+    { name: 'StopAll', fields: [] },
     { name: 'Barrier', fields: [] },
     { name: 'ConfirmRole', fields: [{ name: 'confirmation', shape: RoleConfirmationShape }] },
     {
@@ -1549,7 +1551,7 @@ export function isPerishable(order: ClusterRequest): boolean {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '433:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '435:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1589,8 +1591,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '453:44'), valueAt(written, n, '453:64')),
-          '453:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '455:44'), valueAt(written, n, '455:64')),
+          '455:5',
         ),
       }),
     })

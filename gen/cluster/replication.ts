@@ -69,7 +69,7 @@ import {
   verdictOn,
   votesIn,
 } from '../cluster/authority.ts'
-import { type EditDecided, EditDecidedShape } from '../cluster/edit-turns.ts'
+import { type EditDecided, EditDecidedShape, type EpochsDropped, EpochsDroppedShape } from '../cluster/edit-turns.ts'
 import { type Content, type Edit, noEdits, tookEffect, withEditLogged } from '../cluster/edits.ts'
 import {
   type Naming,
@@ -216,6 +216,7 @@ import {
   descends,
   extended,
   older,
+  sharedEpoch,
   unused,
 } from '../cluster/revisions.ts'
 import { withNodesChanged } from '../cluster/roster.ts'
@@ -448,6 +449,7 @@ const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
 const Uncommitted$ = maker<Uncommitted>('request', 'revision')
 const CheckStored$ = maker<CheckStored>('kind', 'request')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
+const EpochsDropped$ = maker<EpochsDropped>('kind', 'after', 'through')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
@@ -941,8 +943,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { state } = x
-  if (!x.asked(154, !same(tally, state.ringVotes))) return x.refuse(154) // no request depends on it
-  state.ringVotes = x.wrote(155, tally)
+  if (!x.asked(155, !same(tally, state.ringVotes))) return x.refuse(155) // no request depends on it
+  state.ringVotes = x.wrote(156, tally)
   recountDisks(x)
 }
 
@@ -950,12 +952,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(156, now !== state.diskCondition)) return x.refuse(156) // the value is unchanged
-  state.diskCondition = x.wrote(157, now)
-  if (x.asked(158, size(state.replicas) !== 0)) {
+  if (!x.asked(157, now !== state.diskCondition)) return x.refuse(157) // the value is unchanged
+  state.diskCondition = x.wrote(158, now)
+  if (x.asked(159, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(159, !full && state.phase === 'Accepting')) {
+  if (x.asked(160, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -966,26 +968,26 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
  */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(160, same(request.ring, state.synced))) return x.refuse(160) // the input is from an earlier ring
+  if (!x.asked(161, same(request.ring, state.synced))) return x.refuse(161) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(161, stored)
+  state.home = x.wrote(162, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(162, kept)
+  state.keptNames = x.wrote(163, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  state.hasQuorum = x.wrote(163, quorate)
+  state.hasQuorum = x.wrote(164, quorate)
   recordUse(x)
 }
 
@@ -993,7 +995,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    164,
+    165,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -1002,7 +1004,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(165, now)
+  state.description = x.wrote(166, now)
   keepNames(
     x,
     keepPairs(
@@ -1012,7 +1014,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )
   confirmHome(x)
   if (x.asked(
-    166,
+    167,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
   )) {
@@ -1023,18 +1025,18 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (x.asked(167, state.phase === 'Accepting')) {
+  if (x.asked(168, state.phase === 'Accepting')) {
     noteAwake(x, roster.awake)
   }
-  if (!x.asked(168, state.description !== null)) return x.refuse(168) // names are taken as given
-  state.presumed = x.wrote(169, keepKeys(state.presumed, roster.awake))
+  if (!x.asked(169, state.description !== null)) return x.refuse(169) // names are taken as given
+  state.presumed = x.wrote(170, keepKeys(state.presumed, roster.awake))
   state.witnessed = x.wrote(
-    170,
+    171,
     keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
   )
-  if (x.asked(171, roster.quorate && roster.started)) {
-    state.established = x.wrote(172, true)
-    state.witnessed = x.wrote(173, merge(state.witnessed, state.presumed))
+  if (x.asked(172, roster.quorate && roster.started)) {
+    state.established = x.wrote(173, true)
+    state.witnessed = x.wrote(174, merge(state.witnessed, state.presumed))
   }
   confirmHome(x)
 }
@@ -1043,7 +1045,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(174, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(174)
+  if (!x.asked(175, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(175)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1064,8 +1066,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { state } = x
-  if (x.asked(175, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(176, alter(commit, { restored: true }))
+  if (x.asked(176, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(177, alter(commit, { restored: true }))
   }
 }
 
@@ -1073,12 +1075,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(177, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(177)
+  if (!x.asked(178, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(178)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(178, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(179, drop(state.unsavedRevocations, 1))
+      if (x.asked(179, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(180, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1090,9 +1092,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(180, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(181, drop(state.unsavedRevisions, 1))
-        if (x.asked(182, stored)) {
+      if (x.asked(181, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(182, drop(state.unsavedRevisions, 1))
+        if (x.asked(183, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1109,7 +1111,7 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
 /** spec/cluster/replication/claims.mu */
 function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: HeirsFound): void {
   const { state } = x
-  if (x.asked(183, !state.lacksState && !older(revision(x), least2))) {
+  if (x.asked(184, !state.lacksState && !older(revision(x), least2))) {
     setHeirs(x, found)
   }
 }
@@ -1120,41 +1122,41 @@ function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: Hei
  */
 function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): void {
   const { state } = x
-  if (!x.asked(184, state.ringVotes !== null)) return x.refuse(184) // the ring waits for no absent node
+  if (!x.asked(185, state.ringVotes !== null)) return x.refuse(185) // the ring waits for no absent node
   const tally = state.ringVotes
   if (tally !== null) {
     // the ring waits for no absent node
     if (!x.asked(
-      185,
+      186,
       state.hasChosen && (!state.ringVerdict.hasNewest || state.ringVerdict.isContested),
-    )) return x.refuse(185)
+    )) return x.refuse(186)
     // the operator still expects other nodes
     if (!x.asked(
-      186,
+      187,
       expected === tally.total ||
         expected > tally.total &&
           expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:129:79'), tally.expected),
-    )) return x.refuse(186)
+    )) return x.refuse(187)
     x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
   } else {}
 }
 
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(187, stored !== null)) return x.refuse(187) // no CIB is stored, so the initial one applies
+  if (!x.asked(188, stored !== null)) return x.refuse(188) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(188, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(189, stored.discarded)
+    state.loaded = x.wrote(189, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(190, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(190, size(state.loaded) === 0)) return x.refuse(190) // a stored CIB was loaded
-  state.lacksState = x.wrote(191, true)
+  if (!x.asked(191, size(state.loaded) === 0)) return x.refuse(191) // a stored CIB was loaded
+  state.lacksState = x.wrote(192, true)
   state.loaded = x.wrote(
-    192,
+    193,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1169,28 +1171,28 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(193, 'Syncing')
+  x.become(194, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(194, 'Syncing')
-  state.synced = x.wrote(195, ring)
-  state.replicas = x.wrote(196, members)
-  state.offers = x.wrote(197, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(198, emptyMap<NodeId, string>())
-  state.claims = x.wrote(199, emptyMap<NodeId, Claim>())
-  state.ringVerdict = x.wrote(200, unchallenged)
-  state.conflicts = x.wrote(201, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(202, emptyMap<NodeId, DiskCondition>())
+  x.become(195, 'Syncing')
+  state.synced = x.wrote(196, ring)
+  state.replicas = x.wrote(197, members)
+  state.offers = x.wrote(198, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(199, emptyMap<NodeId, string>())
+  state.claims = x.wrote(200, emptyMap<NodeId, Claim>())
+  state.ringVerdict = x.wrote(201, unchallenged)
+  state.conflicts = x.wrote(202, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(203, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(203, isPerishable(p.order))) {
+    if (x.asked(204, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        204,
+        205,
         put(
           state.pending,
           id,
@@ -1209,11 +1211,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(205, same(ring, state.synced))) return x.refuse(205) // the input is from an earlier ring
-  if (x.asked(206, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(206, same(ring, state.synced))) return x.refuse(206) // the input is from an earlier ring
+  if (x.asked(207, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(207, config.comparesDigests)) {
+  if (x.asked(208, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1239,55 +1241,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(208, same(ring, state.synced))) {
-        state.digests = x.wrote(209, put(state.digests, from2, digest))
+      if (x.asked(209, same(ring, state.synced))) {
+        state.digests = x.wrote(210, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(210, same(ring2, state.synced))) {
+      if (x.asked(211, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          211,
+          212,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(212, subset(state.replicas, keysOf(state.offers)))) return x.refuse(212)
-        state.protocol = x.wrote(213, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '257:21'))
+        if (!x.asked(213, subset(state.replicas, keysOf(state.offers)))) return x.refuse(213)
+        state.protocol = x.wrote(214, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '257:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(214, state.protocol >= oldestProtocol)) return x.refuse(214)
+        if (!x.asked(215, state.protocol >= oldestProtocol)) return x.refuse(215)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(215, admitted && allHaveIt(x))) {
+        if (x.asked(216, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), self)
-        } else if (x.asked(216, admitted && self === newest(x))) {
+        } else if (x.asked(217, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(217, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(218, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(218, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(219, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(219, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(220, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, from2)
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(220, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(221, false)
+      if (x.asked(221, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(222, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, null)
         break matched
@@ -1295,75 +1297,75 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'Claimed') {
       const { ring: ring6, claim } = msg
-      if (x.asked(222, same(ring6, state.synced))) {
-        state.claims = x.wrote(223, put(state.claims, from2, claim))
+      if (x.asked(223, same(ring6, state.synced))) {
+        state.claims = x.wrote(224, put(state.claims, from2, claim))
         break matched
       }
     }
     if (msg.kind === 'WaitOverridden') {
       const { ring: ring7 } = msg
-      if (x.asked(224, same(ring7, state.synced))) {
+      if (x.asked(225, same(ring7, state.synced))) {
         overrideWait(x, from2)
         break matched
       }
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring8, commit: theirs3 } = msg
-      if (x.asked(225, same(ring8, state.synced))) {
-        state.commitOffers = x.wrote(226, put(state.commitOffers, from2, theirs3))
+      if (x.asked(226, same(ring8, state.synced))) {
+        state.commitOffers = x.wrote(227, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
       const { ring: ring9 } = msg
-      if (x.asked(227, same(ring9, state.synced))) {
-        state.inUse = x.wrote(228, union(state.inUse, setOf<NodeId>([from2])))
+      if (x.asked(228, same(ring9, state.synced))) {
+        state.inUse = x.wrote(229, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring10, revision: theirs4 } = msg
-      if (x.asked(229, same(ring10, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(230, same(ring10, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(230, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(231, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order } = msg
-      if (x.asked(231, state.phase === 'Accepting')) {
+      if (x.asked(232, state.phase === 'Accepting')) {
         apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(232, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(233, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
       const { ring: ring11, asker: asker2, id: id3 } = msg
-      if (x.asked(233, isOwnRequest(x, ring11, asker2, id3))) {
+      if (x.asked(234, isOwnRequest(x, ring11, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring12, asker: asker3, id: id4 } = msg
-      if (x.asked(234, isOwnRequest(x, ring12, asker3, id4))) {
+      if (x.asked(235, isOwnRequest(x, ring12, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
       const { ring: ring13, condition } = msg
-      if (x.asked(235, same(ring13, state.synced))) {
+      if (x.asked(236, same(ring13, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1378,36 +1380,36 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(236, state.phase === 'Syncing')) {
+  if (x.asked(237, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
   const hadAuthority = mayAct(x)
-  x.become(237, 'Accepting')
-  state.writable = x.wrote(238, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
-  if (x.asked(239, state.writable)) {
-    state.served = x.wrote(240, true)
+  x.become(238, 'Accepting')
+  state.writable = x.wrote(239, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  if (x.asked(240, state.writable)) {
+    state.served = x.wrote(241, true)
   }
   noteAuthority(x, hadAuthority)
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(241, !has(keysOf(state.pending), id))) return x.refuse(241) // the request is already pending
-  if (x.asked(242, same(order, RequestShutdown$({ kind: 'Retire' })))) {
-    state.isLeaving = x.wrote(243, true)
-    state.isWitness = x.wrote(244, false)
-    if (x.asked(245, state.wantsCib)) {
+  if (!x.asked(242, !has(keysOf(state.pending), id))) return x.refuse(242) // the request is already pending
+  if (x.asked(243, same(order, RequestShutdown$({ kind: 'Retire' })))) {
+    state.isLeaving = x.wrote(244, true)
+    state.isWitness = x.wrote(245, false)
+    if (x.asked(246, state.wantsCib)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   }
-  if (x.asked(246, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(247, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    247,
+    248,
     put(
       state.pending,
       id,
@@ -1424,16 +1426,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(248, state.phase === 'Accepting')) {
+  if (x.asked(249, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(249, isPerishable(order))) {
+  } else if (x.asked(250, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(250, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(251, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -2037,44 +2039,48 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   if (!x.asked(81, mayStay)) return // a member has to leave first
   const foreign = isForeignTo(x, sender ?? self)
   const before2 = configuration(x)
-  if (x.asked(82, foreign)) {
+  const shared: number = foreign ? 0 : sharedEpoch(before2.lineage, given2.lineage)
+  if (x.asked(82, shared < revision(x).epoch)) {
+    x.emit(EpochsDropped$({ kind: 'EpochsDropped', after: shared, through: revision(x).epoch }))
+  }
+  if (x.asked(83, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(83, !same(given2, before2))) {
+  } else if (x.asked(84, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(84, conflict)) {
+    if (x.asked(85, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:45:45'),
+      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:48:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
   }
   judgeRing(x, ringNodesOf(given2.cluster), strangers)
   adoptCommitState(x)
-  state.claims = x.wrote(85, emptyMap<NodeId, Claim>())
+  state.claims = x.wrote(86, emptyMap<NodeId, Claim>())
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(86, size(state.discarded) !== 0)) {
+  if (x.asked(87, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
         kind: 'KeepsAside',
         revisions: new List<Revision>(
-          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:53:53')),
+          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:56:53')),
         ),
       }),
     }))
   }
-  state.founders = x.wrote(87, foundingNodes(x))
+  state.founders = x.wrote(88, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   let cluster: Cluster = effective(now)
-  if (x.asked(88, !state.ringVerdict.hasNewest)) {
+  if (x.asked(89, !state.ringVerdict.hasNewest)) {
     cluster = alter(cluster, { cib: heedingQuorum(cluster.cib) })
   }
   const changed = foreign
@@ -2086,33 +2092,33 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(89, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(90, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /** spec/cluster/replication/claims.mu */
 function setHeirs(x: ReplicatorWork, now: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(90, !same(now, state.heirs))) return // the value is unchanged
-  state.heirs = x.wrote(91, now)
+  if (!x.asked(91, !same(now, state.heirs))) return // the value is unchanged
+  state.heirs = x.wrote(92, now)
   x.emit(HeirsChanged$({ kind: 'HeirsChanged', heirs: state.heirs, revision: revision(x) }))
 }
 
 /** spec/cluster/replication/claims.mu */
 function forgetStanding(x: ReplicatorWork): void {
   const { state } = x
-  state.lacksState = x.wrote(92, true)
-  state.isWitness = x.wrote(93, false)
+  state.lacksState = x.wrote(93, true)
+  state.isWitness = x.wrote(94, false)
   setHeirs(x, emptySet<NodeId>())
 }
 
 /** spec/cluster/replication/claims.mu */
 function offerClaim(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(94, state.ringVotes !== null)) return // it would change no verdict
+  if (!x.asked(95, state.ringVotes !== null)) return // it would change no verdict
   const tally = state.ringVotes
   if (tally !== null) {
     // it would change no verdict
-    if (!x.asked(95, !state.isWitness || areDispensable(x, state.replicas) || state.overriddenOn !== null)) return
+    if (!x.asked(96, !state.isWitness || areDispensable(x, state.replicas) || state.overriddenOn !== null)) return
     x.emit(Announce$({
       kind: 'Announce',
       word: Claimed$({
@@ -2136,7 +2142,7 @@ function offerClaim(x: ReplicatorWork): void {
  */
 function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: SortedSet<NodeId>): void {
   const { self, state } = x
-  if (x.asked(96, has(strangers, self))) {
+  if (x.asked(97, has(strangers, self))) {
     forgetStanding(x)
   }
   const tally = state.ringVotes
@@ -2144,7 +2150,7 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     for (const n of strangers.items) {
       const theirs = given(get(state.claims, n), it => it !== null ? it.tally : tally)
       state.claims = x.wrote(
-        97,
+        98,
         put(
           state.claims,
           n,
@@ -2160,15 +2166,15 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     isFounding: same(strangers, state.replicas),
     claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
   })
-  state.ringVerdict = x.wrote(98, verdictOn(partition))
+  state.ringVerdict = x.wrote(99, verdictOn(partition))
   state.overriddenOn = x.wrote(
-    99,
+    100,
     subset(nodes, state.replicas) ? null : last(new List<number>(sortBy(overrides(x).items, seq => [seq]))),
   )
-  if (x.asked(100, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
-    state.lacksState = x.wrote(101, false)
+  if (x.asked(101, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
+    state.lacksState = x.wrote(102, false)
     setHeirs(x, union(state.replicas, state.ringVerdict.absentHeirs))
-  } else if (x.asked(102, size(state.heirs) !== 0)) {
+  } else if (x.asked(103, size(state.heirs) !== 0)) {
     setHeirs(x, union(state.heirs, state.replicas))
   }
 }
@@ -2182,16 +2188,16 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
   const before2 = authority(x)
   const hasShrunk = !subset(state.ringVerdict.absentHeirs, awake)
   state.ringVerdict = x.wrote(
-    103,
+    104,
     alter(state.ringVerdict, { absentHeirs: intersect(state.ringVerdict.absentHeirs, awake) }),
   )
   const staying = union(intersect(state.replicas, awake), state.ringVerdict.absentHeirs)
-  if (x.asked(104, state.writable && size(staying) !== 0)) {
+  if (x.asked(105, state.writable && size(staying) !== 0)) {
     setHeirs(x, staying)
   }
-  if (x.asked(105, !same(authority(x), before2))) {
+  if (x.asked(106, !same(authority(x), before2))) {
     noteAuthority(x, same(before2, MayAct$({ kind: 'MayAct' })))
-  } else if (x.asked(106, hasShrunk)) {
+  } else if (x.asked(107, hasShrunk)) {
     recountDisks(x)
   }
 }
@@ -2199,17 +2205,17 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
 /** spec/cluster/replication/claims.mu */
 function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
   const { state } = x
-  if (x.asked(107, mayAct(x) !== hadIt)) {
+  if (x.asked(108, mayAct(x) !== hadIt)) {
     x.emit(AuthorityChanged$({ kind: 'AuthorityChanged', ring: state.synced, mayAct: mayAct(x) }))
   }
-  if (x.asked(108, state.writable)) {
-    state.lacksState = x.wrote(109, false)
+  if (x.asked(109, state.writable)) {
+    state.lacksState = x.wrote(110, false)
   }
-  if (x.asked(110, mayAct(x) && !state.isLeaving)) {
-    state.isWitness = x.wrote(111, true)
+  if (x.asked(111, mayAct(x) && !state.isLeaving)) {
+    state.isWitness = x.wrote(112, true)
   }
-  if (x.asked(112, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
-    state.isWitness = x.wrote(113, false)
+  if (x.asked(113, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
+    state.isWitness = x.wrote(114, false)
   }
   resumeRequests(x)
 }
@@ -2217,11 +2223,11 @@ function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
 /** spec/cluster/replication/claims.mu */
 function overrideWait(x: ReplicatorWork, from2: NodeId): void {
   const { self, state } = x
-  state.lacksState = x.wrote(114, false)
-  state.overriddenOn = x.wrote(115, state.synced.seq)
+  state.lacksState = x.wrote(115, false)
+  state.overriddenOn = x.wrote(116, state.synced.seq)
   setHeirs(x, state.replicas)
-  state.ringVerdict = x.wrote(116, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
-  if (x.asked(117, from2 === self)) {
+  state.ringVerdict = x.wrote(117, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
+  if (x.asked(118, from2 === self)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2229,9 +2235,9 @@ function overrideWait(x: ReplicatorWork, from2: NodeId): void {
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(118, List.of<Configuration>(now))
+  state.loaded = x.wrote(119, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(119, state.phase === 'Accepting')) {
+  if (x.asked(120, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -2239,13 +2245,13 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /** Runs when the ring's authority has changed. */
 function resumeRequests(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(120, !hasRivals(x))) return // nothing changes until they are down
+  if (!x.asked(121, !hasRivals(x))) return // nothing changes until they are down
   for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
-    state.pending = x.wrote(121, put(state.pending, id2, alter(valueAt(state.pending, id2, '316:7'), { held: false })))
+    state.pending = x.wrote(122, put(state.pending, id2, alter(valueAt(state.pending, id2, '316:7'), { held: false })))
     submit(x, id2)
   }
-  if (!x.asked(122, state.writable)) return // nothing changes without quorum
-  if (x.asked(123, revision(x).ring.seq === 0)) {
+  if (!x.asked(123, state.writable)) return // nothing changes without quorum
+  if (x.asked(124, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -2269,9 +2275,9 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
 function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: NodeId): void {
   const { self, state } = x
-  if (x.asked(124, order.kind === 'Revise' && hasRivals(x))) {
-    if (x.asked(125, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(126, put(state.pending, id, alter(valueAt(state.pending, id, '356:49'), { held: true })))
+  if (x.asked(125, order.kind === 'Revise' && hasRivals(x))) {
+    if (x.asked(126, from2 === self && has(keysOf(state.pending), id))) {
+      state.pending = x.wrote(127, put(state.pending, id, alter(valueAt(state.pending, id, '356:49'), { held: true })))
     }
     return
   }
@@ -2280,56 +2286,56 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(127, allowed)) {
+      if (x.asked(128, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(128, !granted)) {
+      if (x.asked(129, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(129, allowed)) {
+      if (x.asked(130, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(130, order.kind === 'Revise')) {
+  if (x.asked(131, order.kind === 'Revise')) {
     x.emit(EditDecided$({ kind: 'EditDecided', origin: from2, isStale: !accepted }))
   }
-  if (x.asked(131, allowed)) {
+  if (x.asked(132, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(132, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(133, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    133,
+    134,
     put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    134,
+    135,
     put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { needsDisks: mustBeStored(x, order) })),
   )
-  if (x.asked(135, order.kind === 'Revise')) {
+  if (x.asked(136, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      136,
+      137,
       put(state.pending, id, alter(valueAt(state.pending, id, '372:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    137,
+    138,
     put(state.pending, id, alter(valueAt(state.pending, id, '373:5'), { refused: !accepted })),
   )
-  if (x.asked(138, !accepted && !valueAt(state.pending, id, '376:29').repeated)) {
+  if (x.asked(139, !accepted && !valueAt(state.pending, id, '376:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(139, !allowed)) {
+  if (x.asked(140, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2340,22 +2346,22 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(140, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(141, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(141, size(results) === 0)) {
+  if (x.asked(142, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(142, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(143, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(143, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(144, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(144, edit.resolves)) {
+  if (x.asked(145, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
@@ -2376,7 +2382,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(145, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(146, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2386,9 +2392,9 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(146, valueAt(state.pending, id, '426:10').waiting !== null)) return
+  if (!x.asked(147, valueAt(state.pending, id, '426:10').waiting !== null)) return
   state.pending = x.wrote(
-    147,
+    148,
     put(
       state.pending,
       id,
@@ -2404,7 +2410,7 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
   const one = valueAt(state.pending, id, '431:15')
   if (x.asked(
-    148,
+    149,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2415,13 +2421,13 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
   const done2 = decided && !valueAt(state.pending, id, '439:32').refused
-  if (x.asked(149, decided && !done2)) {
+  if (x.asked(150, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
   const made = valueAt(state.pending, id, '441:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(150, done2 && made.epoch > 0)) {
+      if (x.asked(151, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
@@ -2437,14 +2443,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(151, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(152, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(152, List.of<Configuration>())
-  state.conflicts = x.wrote(153, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(153, List.of<Configuration>())
+  state.conflicts = x.wrote(154, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2707,7 +2713,7 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
     pairs(state.offers).every(
       ([n, offer]) => same(
         offer.revision,
-        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:12:56').revision,
+        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:13:56').revision,
       ) &&
         get(state.digests, n) === get(state.digests, self)
     )
@@ -2720,9 +2726,9 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
 function newest(x: ReplicatorReading): NodeId {
   const { state } = x
   const excluded = union(union(state.outsiders, withAbandonedChanges(x)), losersOfSplit(x))
-  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:18:16')
+  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:19:16')
   for (const [n, offer] of pairs(dropKeys(state.offers, excluded))) {
-    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:20:19')
+    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:21:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -2907,176 +2913,177 @@ const sitesOfReplicator: readonly Site[] = [
   /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
   /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 8, text: 'foreign' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 15, text: 'given != before' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 10, text: 'conflict' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 50, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 8, text: 'discarded != []' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 55, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 58, column: 8, text: 'not ringVerdict.hasNewest' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 62, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 49, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 50, column: 5, text: 'heirs := now', field: 'heirs' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 55, column: 5, text: 'isWitness := false', field: 'isWitness' },
-  /* 94 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
-  /* 95 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 77, column: 8, text: 'self in strangers' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 81, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 92, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 94, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 95, column: 7, text: 'lacksState := false', field: 'lacksState' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 15, text: 'heirs != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'writable and staying != {}' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'authority() != before' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 111, column: 15, text: 'hasShrunk' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'mayAct() != hadIt' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'writable' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 19, text: 'lacksState := false', field: 'lacksState' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 119, column: 8, text: 'mayAct() and not isLeaving' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 119, column: 37, text: 'isWitness := true', field: 'isWitness' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 121, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 121, column: 70, text: 'isWitness := false', field: 'isWitness' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'lacksState := false', field: 'lacksState' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
-  /* 118 */ { kind: 'assign', file, line: 211, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 119 */ { kind: 'if', file, line: 213, column: 8, text: 'phase == Accepting' },
-  /* 120 */ { kind: 'when', file, line: 314, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
-  /* 121 */ { kind: 'assign', file, line: 316, column: 7, text: 'pending[id].held := false', field: 'pending' },
-  /* 122 */ { kind: 'when', file, line: 319, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
-  /* 123 */ { kind: 'if', file, line: 321, column: 8, text: 'revision().ring.seq == 0' },
-  /* 124 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 125 */ { kind: 'if', file, line: 356, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 126 */ { kind: 'assign', file, line: 356, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 127 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
-  /* 128 */ { kind: 'where', file, line: 364, column: 38, text: 'not granted' },
-  /* 129 */ { kind: 'if', file, line: 365, column: 15, text: 'allowed' },
-  /* 130 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
-  /* 131 */ { kind: 'if', file, line: 368, column: 8, text: 'allowed' },
-  /* 132 */ { kind: 'when', file, line: 369, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 133 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 134 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 135 */ { kind: 'if', file, line: 372, column: 8, text: 'order is Revise(_)' },
-  /* 136 */ { kind: 'assign', file, line: 372, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 137 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 138 */ { kind: 'if', file, line: 376, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 139 */ { kind: 'if', file, line: 380, column: 8, text: 'not allowed' },
-  /* 140 */ { kind: 'if', file, line: 386, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 141 */ { kind: 'if', file, line: 391, column: 8, text: 'results == []' },
-  /* 142 */ { kind: 'if', file, line: 395, column: 8, text: 'edit.content == Unchanged' },
-  /* 143 */ { kind: 'if', file, line: 398, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 144 */ { kind: 'if', file, line: 401, column: 8, text: 'edit.resolves' },
-  /* 145 */ { kind: 'when', file, line: 418, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 146 */ { kind: 'when', file, line: 426, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 147 */ { kind: 'assign', file, line: 427, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 148 */ { kind: 'if', file, line: 432, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 149 */ { kind: 'if', file, line: 440, column: 8, text: 'decided and not done' },
-  /* 150 */ { kind: 'where', file, line: 442, column: 24, text: 'done and made.epoch > 0' },
-  /* 151 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 152 */ { kind: 'assign', file, line: 463, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 153 */ { kind: 'assign', file, line: 464, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 65, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 178 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 180 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
-  /* 184 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 186 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
-  /* 187 */ { kind: 'when', file, line: 189, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 188 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 189 */ { kind: 'assign', file, line: 191, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 190 */ { kind: 'when', file, line: 195, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 191 */ { kind: 'assign', file, line: 196, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 192 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 193 */ { kind: 'assign', file, line: 218, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 194 */ { kind: 'assign', file, line: 220, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 195 */ { kind: 'assign', file, line: 221, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 196 */ { kind: 'assign', file, line: 222, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 197 */ { kind: 'assign', file, line: 223, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 198 */ { kind: 'assign', file, line: 224, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 199 */ { kind: 'assign', file, line: 225, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 200 */ { kind: 'assign', file, line: 226, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 201 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 202 */ { kind: 'assign', file, line: 228, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 203 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
-  /* 204 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
-  /* 205 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 206 */ { kind: 'if', file, line: 241, column: 8, text: 'diskCondition != Healthy' },
-  /* 207 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
-  /* 208 */ { kind: 'where', file, line: 253, column: 37, text: 'ring == synced' },
-  /* 209 */ { kind: 'assign', file, line: 253, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 210 */ { kind: 'where', file, line: 254, column: 59, text: 'ring == synced' },
-  /* 211 */ { kind: 'assign', file, line: 255, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 212 */ { kind: 'when', file, line: 256, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 213 */ { kind: 'assign', file, line: 257, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 214 */ { kind: 'when', file, line: 258, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 215 */ { kind: 'if', file, line: 261, column: 12, text: 'admitted and allHaveIt()' },
-  /* 216 */ { kind: 'if', file, line: 263, column: 19, text: 'admitted and self == newest()' },
-  /* 217 */ { kind: 'assign', file, line: 266, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 218 */ { kind: 'where', file, line: 268, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 219 */ { kind: 'where', file, line: 274, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 220 */ { kind: 'where', file, line: 278, column: 38, text: 'ring == synced and wantsCib' },
-  /* 221 */ { kind: 'assign', file, line: 279, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 222 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
-  /* 223 */ { kind: 'assign', file, line: 283, column: 52, text: 'claims[from] := claim', field: 'claims' },
-  /* 224 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced' },
-  /* 225 */ { kind: 'where', file, line: 285, column: 39, text: 'ring == synced' },
-  /* 226 */ { kind: 'assign', file, line: 285, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 227 */ { kind: 'where', file, line: 286, column: 36, text: 'ring == synced' },
-  /* 228 */ { kind: 'assign', file, line: 286, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 229 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 230 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 231 */ { kind: 'where', file, line: 289, column: 44, text: 'phase == Accepting' },
-  /* 232 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 233 */ { kind: 'where', file, line: 291, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 234 */ { kind: 'where', file, line: 292, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 235 */ { kind: 'where', file, line: 293, column: 40, text: 'ring == synced' },
-  /* 236 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
-  /* 237 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 238 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
-  /* 239 */ { kind: 'if', file, line: 308, column: 8, text: 'writable' },
-  /* 240 */ { kind: 'assign', file, line: 308, column: 19, text: 'served := true', field: 'served' },
-  /* 241 */ { kind: 'when', file, line: 334, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 242 */ { kind: 'if', file, line: 335, column: 8, text: 'order == RequestShutdown' },
-  /* 243 */ { kind: 'assign', file, line: 336, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 244 */ { kind: 'assign', file, line: 337, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 245 */ { kind: 'if', file, line: 338, column: 10, text: 'wantsCib' },
-  /* 246 */ { kind: 'if', file, line: 340, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 247 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 248 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Accepting' },
-  /* 249 */ { kind: 'if', file, line: 346, column: 50, text: 'isPerishable(order)' },
-  /* 250 */ { kind: 'assign', file, line: 351, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 36, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 40, column: 8, text: 'shared < revision().epoch' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 8, text: 'foreign' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 15, text: 'given != before' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 10, text: 'conflict' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 55, column: 8, text: 'discarded != []' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 58, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 61, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 65, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 49, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 50, column: 5, text: 'heirs := now', field: 'heirs' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 55, column: 5, text: 'isWitness := false', field: 'isWitness' },
+  /* 95 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 77, column: 8, text: 'self in strangers' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 81, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 92, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 94, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 95, column: 7, text: 'lacksState := false', field: 'lacksState' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 15, text: 'heirs != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'writable and staying != {}' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'authority() != before' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 111, column: 15, text: 'hasShrunk' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'mayAct() != hadIt' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'writable' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 19, text: 'lacksState := false', field: 'lacksState' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 119, column: 8, text: 'mayAct() and not isLeaving' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 119, column: 37, text: 'isWitness := true', field: 'isWitness' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 121, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 121, column: 70, text: 'isWitness := false', field: 'isWitness' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'lacksState := false', field: 'lacksState' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
+  /* 119 */ { kind: 'assign', file, line: 211, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 120 */ { kind: 'if', file, line: 213, column: 8, text: 'phase == Accepting' },
+  /* 121 */ { kind: 'when', file, line: 314, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 122 */ { kind: 'assign', file, line: 316, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 123 */ { kind: 'when', file, line: 319, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 124 */ { kind: 'if', file, line: 321, column: 8, text: 'revision().ring.seq == 0' },
+  /* 125 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 126 */ { kind: 'if', file, line: 356, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 127 */ { kind: 'assign', file, line: 356, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 128 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
+  /* 129 */ { kind: 'where', file, line: 364, column: 38, text: 'not granted' },
+  /* 130 */ { kind: 'if', file, line: 365, column: 15, text: 'allowed' },
+  /* 131 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
+  /* 132 */ { kind: 'if', file, line: 368, column: 8, text: 'allowed' },
+  /* 133 */ { kind: 'when', file, line: 369, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 134 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 135 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 136 */ { kind: 'if', file, line: 372, column: 8, text: 'order is Revise(_)' },
+  /* 137 */ { kind: 'assign', file, line: 372, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 138 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 139 */ { kind: 'if', file, line: 376, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 140 */ { kind: 'if', file, line: 380, column: 8, text: 'not allowed' },
+  /* 141 */ { kind: 'if', file, line: 386, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 142 */ { kind: 'if', file, line: 391, column: 8, text: 'results == []' },
+  /* 143 */ { kind: 'if', file, line: 395, column: 8, text: 'edit.content == Unchanged' },
+  /* 144 */ { kind: 'if', file, line: 398, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 145 */ { kind: 'if', file, line: 401, column: 8, text: 'edit.resolves' },
+  /* 146 */ { kind: 'when', file, line: 418, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 147 */ { kind: 'when', file, line: 426, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 148 */ { kind: 'assign', file, line: 427, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 149 */ { kind: 'if', file, line: 432, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 150 */ { kind: 'if', file, line: 440, column: 8, text: 'decided and not done' },
+  /* 151 */ { kind: 'where', file, line: 442, column: 24, text: 'done and made.epoch > 0' },
+  /* 152 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 153 */ { kind: 'assign', file, line: 463, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 154 */ { kind: 'assign', file, line: 464, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 175 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 65, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 178 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 179 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 181 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 186 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 188 */ { kind: 'when', file, line: 189, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 189 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 190 */ { kind: 'assign', file, line: 191, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 191 */ { kind: 'when', file, line: 195, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 192 */ { kind: 'assign', file, line: 196, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 193 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 194 */ { kind: 'assign', file, line: 218, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 195 */ { kind: 'assign', file, line: 220, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 196 */ { kind: 'assign', file, line: 221, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 197 */ { kind: 'assign', file, line: 222, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 198 */ { kind: 'assign', file, line: 223, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 199 */ { kind: 'assign', file, line: 224, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 200 */ { kind: 'assign', file, line: 225, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 201 */ { kind: 'assign', file, line: 226, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 202 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 203 */ { kind: 'assign', file, line: 228, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 204 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
+  /* 205 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 206 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 207 */ { kind: 'if', file, line: 241, column: 8, text: 'diskCondition != Healthy' },
+  /* 208 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
+  /* 209 */ { kind: 'where', file, line: 253, column: 37, text: 'ring == synced' },
+  /* 210 */ { kind: 'assign', file, line: 253, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 211 */ { kind: 'where', file, line: 254, column: 59, text: 'ring == synced' },
+  /* 212 */ { kind: 'assign', file, line: 255, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 213 */ { kind: 'when', file, line: 256, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 214 */ { kind: 'assign', file, line: 257, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 215 */ { kind: 'when', file, line: 258, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 216 */ { kind: 'if', file, line: 261, column: 12, text: 'admitted and allHaveIt()' },
+  /* 217 */ { kind: 'if', file, line: 263, column: 19, text: 'admitted and self == newest()' },
+  /* 218 */ { kind: 'assign', file, line: 266, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 219 */ { kind: 'where', file, line: 268, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 220 */ { kind: 'where', file, line: 274, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 221 */ { kind: 'where', file, line: 278, column: 38, text: 'ring == synced and wantsCib' },
+  /* 222 */ { kind: 'assign', file, line: 279, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 223 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
+  /* 224 */ { kind: 'assign', file, line: 283, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 225 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced' },
+  /* 226 */ { kind: 'where', file, line: 285, column: 39, text: 'ring == synced' },
+  /* 227 */ { kind: 'assign', file, line: 285, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 228 */ { kind: 'where', file, line: 286, column: 36, text: 'ring == synced' },
+  /* 229 */ { kind: 'assign', file, line: 286, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 230 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 231 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 232 */ { kind: 'where', file, line: 289, column: 44, text: 'phase == Accepting' },
+  /* 233 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 234 */ { kind: 'where', file, line: 291, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 235 */ { kind: 'where', file, line: 292, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 236 */ { kind: 'where', file, line: 293, column: 40, text: 'ring == synced' },
+  /* 237 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
+  /* 238 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 239 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
+  /* 240 */ { kind: 'if', file, line: 308, column: 8, text: 'writable' },
+  /* 241 */ { kind: 'assign', file, line: 308, column: 19, text: 'served := true', field: 'served' },
+  /* 242 */ { kind: 'when', file, line: 334, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 243 */ { kind: 'if', file, line: 335, column: 8, text: 'order == RequestShutdown' },
+  /* 244 */ { kind: 'assign', file, line: 336, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 245 */ { kind: 'assign', file, line: 337, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 246 */ { kind: 'if', file, line: 338, column: 10, text: 'wantsCib' },
+  /* 247 */ { kind: 'if', file, line: 340, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 248 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 249 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Accepting' },
+  /* 250 */ { kind: 'if', file, line: 346, column: 50, text: 'isPerishable(order)' },
+  /* 251 */ { kind: 'assign', file, line: 351, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -3173,6 +3180,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | SaveCommitState
     | CheckStored
     | AwaitSave
+    | EpochsDropped
     | Superseded
     | Discarded
     | Synchronized
@@ -3240,6 +3248,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SaveCommitStateShape,
     CheckStoredShape,
     AwaitSaveShape,
+    EpochsDroppedShape,
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,

@@ -13,7 +13,7 @@ import { type Ring, RingShape } from '../totem/types.ts'
  */
 
 const file = 'spec/cluster/revisions.mu'
-const { itemAt } = partialOps(file)
+const { itemAt, max } = partialOps(file)
 
 /**
  * `epoch` counts the changes since the initial CIB, and `ring` is the ring that ordered the last change or later confirmed it (see
@@ -94,4 +94,28 @@ export function descends(lineage: List<Revision>, ancestor: Revision): boolean {
   return ancestor.epoch === 0 ||
     !same(itemAt(lineage, 0, '31:8'), ancestor) &&
       lineage.items.some(r => same(r.ring, ancestor.ring) && r.epoch >= ancestor.epoch)
+}
+
+/** The last epoch that two lineages have in common. */
+export function sharedEpoch(one: List<Revision>, other: List<Revision>): number {
+  return max(
+    concat(
+      List.of<number>(0),
+      new List<number>(
+        one.items.map(
+          r => Math.min(
+            r.epoch,
+            max(
+              concat(
+                List.of<number>(0),
+                new List<number>(other.items.filter(o => same(o.ring, r.ring)).map(o => o.epoch)),
+              ),
+              '35:27',
+            ),
+          )
+        ),
+      ),
+    ),
+    '35:3',
+  )
 }

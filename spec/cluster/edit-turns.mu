@@ -1,4 +1,4 @@
-/// Fairness among the nodes that edit the configuration.
+/// Whether a client's edit still applies, and fairness among the nodes that edit the configuration.
 ///
 /// An edit is a compare-and-swap, so one that takes long to prepare would lose to the writes of agents again and again. Every member
 /// sees in the ring's order which edits were stale. It lists their nodes, and prepares no edit while another node is ahead of it.
@@ -19,3 +19,18 @@ fn hasTurn(waiting: list<Node>, node: Node): bool = first(waiting) ?? node == no
 
 /// The list when `node` has waited for too long.
 fn withoutThoseAhead(waiting: list<Node>, node: Node): list<Node> = drop(waiting, size(before(waiting, node)))
+
+/// To the runtime: this node has dropped its configurations of these epochs. A client may have read one, and the numbers are used again.
+signal EpochsDropped(after: int, through: int)
+
+/// `Outdated`: the client or this node is behind, which an empty edit finds out. `Ambiguous`: the client may have read a dropped
+/// configuration, so the CIB gets a new epoch, by which it can tell the two apart.
+type Fit = Applies | Outdated | Ambiguous
+
+/// Judges an edit that a client has made for the epoch `read`. With `hasSameBasis`, only values of agents have changed since then, and
+/// none that the edit touches.
+fn fitOf(read: int, present: int, dropped: list<EpochsDropped>, hasSameBasis: bool): Fit =
+  if hasSameBasis then Applies
+  else if read != present then Outdated
+  else if exists one in dropped: one.after < read and read <= one.through then Ambiguous
+  else Applies

@@ -30,6 +30,10 @@ fn descends(lineage: list<Revision>, ancestor: Revision): bool =
   ancestor.epoch == 0
     or lineage[0] != ancestor and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch
 
+/// The last epoch that two lineages have in common.
+fn sharedEpoch(one: list<Revision>, other: list<Revision>): int =
+  max([0] + [min(r.epoch, max([0] + [o.epoch for o in other where o.ring == r.ring])) for r in one])
+
 /// A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows enough disks of
 /// a quorate ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
 /// `restored`: a member has read its state from disk since the last ring of all nodes, so a crash may have lost a later ring.

@@ -4,12 +4,13 @@ import { renderDiagnostics } from '../advise/corosync/file.ts'
 import { shellWord } from '../core/shell.ts'
 import { readBoothConf } from '../formats/booth/booth-conf.ts'
 import { makeTrialCertificates } from '../runtime/ring/tls/trial-certificates.ts'
+import { asLines, type OutputOptions, printResult } from './shared/output.ts'
 import { refuse } from './shared/refuse.ts'
 
 const day = 86_400_000
 
 /** Creates a folder of trial certificates, as `--tls` takes it, for each member of a booth.conf. */
-export async function run(file: string, folder: string): Promise<number> {
+export async function run(file: string, folder: string, options: OutputOptions): Promise<number> {
   try {
     const text = readFileSync(file, 'utf8')
     const { conf, diagnostics } = readBoothConf(text, file)
@@ -19,8 +20,14 @@ export async function run(file: string, folder: string): Promise<number> {
     const valid = { from: Date.now() - day, until: Date.now() + 365 * day }
     const subjects = conf.members.map(({ address, ip }) => ({ name: address, addresses: [ip ?? address], ...valid }))
     makeTrialCertificates(folder, subjects)
-    for (const { role, address } of conf.members)
-      process.stdout.write(`${role} ${address}: --tls ${shellWord(path.join(folder, address))}\n`)
+    const lines = conf.members.map(
+      one => `${one.role} ${one.address}: --tls ${shellWord(path.join(folder, one.address))}`,
+    )
+    printResult(
+      options,
+      { changed: true, files: conf.members.map(one => path.join(folder, one.address)) },
+      asLines(lines),
+    )
     return 0
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException

@@ -5,20 +5,27 @@ import { format } from '../lang/format.ts'
 import { parse } from '../lang/parse.ts'
 import { projectRoot, readSources, specFolder } from '../spec-loader/load.ts'
 import { print } from '../spec-loader/problems.ts'
+import { asLines, type OutputOptions, printResult } from './shared/output.ts'
 import { refuse } from './shared/refuse.ts'
 
 /**
  * Formats specs, or with `check` only lists the unformatted files. A folder stands for the specs in it; the default is the project's. Exit
  * codes: 0 done, 1 `check` found some, 4 a file could not be read, parsed or written (the others are still processed).
  */
-export async function run(targets: readonly string[], options: { readonly check?: boolean }): Promise<number> {
+export async function run(
+  targets: readonly string[],
+  options: OutputOptions & { readonly check?: boolean },
+): Promise<number> {
   if (targets.length === 0 && projectRoot() === undefined)
     return refuse('there is no project here; name the files or folders to format')
-  const outcomes = filesOf(targets.length > 0 ? targets : [path.relative('.', specFolder()) || '.']).map(file =>
-    formatFile(file, options),
-  )
+  const all = filesOf(targets.length > 0 ? targets : [path.relative('.', specFolder()) || '.'])
+  const outcomes = all.map(file => formatFile(file, options))
+  const files = all.filter((_, i) => outcomes[i] === 'differs')
+  const lines = files.map(file => (options.check ? `${file} is not formatted` : file))
+  if (files.length > 0 || !outcomes.includes('broken'))
+    printResult(options, { changed: files.length > 0, files }, asLines(lines))
   if (outcomes.includes('broken')) return 4
-  return options.check && outcomes.includes('differs') ? 1 : 0
+  return options.check && files.length > 0 ? 1 : 0
 }
 
 function formatFile(file: string, options: { readonly check?: boolean }): 'same' | 'differs' | 'broken' {
@@ -32,7 +39,6 @@ function formatFile(file: string, options: { readonly check?: boolean }): 'same'
     const formatted = format(tree)
     if (formatted === text) return 'same'
     if (!options.check) replaceFile(file, formatted)
-    process.stdout.write(options.check ? `${file} is not formatted\n` : `${file}\n`)
     return 'differs'
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === undefined) throw error

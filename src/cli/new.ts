@@ -9,10 +9,11 @@ import { templateFiles } from '../project/template.ts'
 import { conventionsOf } from '../project/tsconfig.ts'
 import { projectKey } from '../runtime/model/network/keys.ts'
 import { loadPortable } from '../spec-loader/load.ts'
+import { type OutputOptions, printResult } from './shared/output.ts'
 import { refuse } from './shared/refuse.ts'
 
 /** Creates a project. The folder may exist, provided that no file in it would be overwritten. */
-export async function run(folder: string): Promise<number> {
+export async function run(folder: string, options: OutputOptions): Promise<number> {
   const tarball = `vendor/${tarballName()}`
   const files = templateFiles(folder, tarball)
   const taken = [...files.keys(), tarball, projectKey, 'spec', 'gen', 'traces']
@@ -34,7 +35,9 @@ export async function run(folder: string): Promise<number> {
     runs: 1,
     trace: path.join(folder, 'traces', 'lock.jsonl'),
   })
-  process.stdout.write(
+  printResult(
+    options,
+    { changed: true, files: [folder] },
     `created ${folder}, with a lock service in spec/lock.mu. Next, in that folder:\n  npm install\n  npm test\n  npm start\n`,
   )
   return 0

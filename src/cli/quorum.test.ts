@@ -115,7 +115,7 @@ describe('muster quorum', () => {
     await until(async () => (await asked(1)).totalVotes === 2 && (await asked(1)).expectedVotes === 3)
     expect((await quorum(1, 'expected', '2')).status).toBe(0)
     await until(async () => (await asked(2)).highestExpected === 3)
-    expect(JSON.parse((await quorum(1, 'expected', '3', '--json')).stdout)).toEqual({ result: 'Ok' })
+    expect(JSON.parse((await quorum(1, 'expected', '3', '--json')).stdout)).toEqual({ result: 'Ok', changed: true })
     expect((await quorum(1, 'cancel-wait-for-all')).status).toBe(0)
   })
   test('refuses surplus, missing or invalid operands', async () => {

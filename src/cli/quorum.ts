@@ -3,11 +3,13 @@ import { ask, controlPath, follow } from '../runtime/control/control.ts'
 import type { QuorumAnswer } from '../runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../runtime/groups/quorum-info.ts'
 import type { Json } from '../trace/values.ts'
+import { asLines, printResult } from './shared/output.ts'
 
 interface QuorumOptions {
   readonly state: string
   readonly json?: boolean
   readonly watch?: boolean
+  readonly dryRun?: boolean
 }
 
 /** The exit codes of corosync-quorumtool(8). An unreachable node gives 4, as with the other commands. */
@@ -24,7 +26,21 @@ export function status(options: QuorumOptions): Promise<number> {
 
 /** Sets the expected votes on all nodes. */
 export function setExpected(options: QuorumOptions, votes: number): Promise<number> {
-  return change(options, { do: 'set-expected', votes })
+  return options.dryRun ? predictExpected(options, votes) : change(options, { do: 'set-expected', votes })
+}
+
+function predictExpected(options: QuorumOptions, votes: number): Promise<number> {
+  return atNode(options, async socket => {
+    const { expectedVotes, totalVotes, quorate } = (await ask(socket, { do: 'quorum' })) as unknown as QuorumStatus
+    if (votes < Math.max(1, totalVotes)) return fail(`refused: this partition has ${totalVotes} votes`, codes.refused)
+    const lines = [
+      `The expected votes would change from ${expectedVotes} to ${votes}. This partition has ${totalVotes}, and ${quorate ? 'has' : 'lacks'} quorum now.`,
+      ...(votes < expectedVotes ? ['Absent nodes would no longer count, so make sure that they are off.'] : []),
+      'Dry run: nothing was changed.',
+    ]
+    printResult(options, { changed: votes !== expectedVotes, expectedVotes, totalVotes, quorate }, asLines(lines))
+    return codes.done
+  })
 }
 
 /** Sets the votes of `node`, or by default of the local node. */
@@ -52,8 +68,9 @@ async function atNode({ state }: QuorumOptions, command: (socket: string) => Pro
 }
 
 function reportAnswer(answer: QuorumAnswer, json: boolean): number {
-  if (json) process.stdout.write(`${JSON.stringify(answer)}\n`)
-  if ('result' in answer && answer.result === 'Ok') return codes.done
+  const changed = 'result' in answer && answer.result === 'Ok'
+  if (json) process.stdout.write(`${JSON.stringify({ ...answer, changed })}\n`)
+  if (changed) return codes.done
   const why = 'error' in answer ? answer.error : [answer.result, answer.reason ?? []].flat().join(': ')
   return json ? codes.refused : fail(`refused: ${why}`, codes.refused)
 }

@@ -55,8 +55,7 @@ async function withReport(
     return await command(node, await node<SatellitesReport>({ do: 'satellites' }))
   } catch (error) {
     const { message } = error as Error
-    if (options.json) process.stdout.write(`${JSON.stringify({ error: message })}\n`)
-    else process.stderr.write(`muster satellite: ${message}\n`)
+    process.stderr.write(`muster satellite: ${message}\n`)
     return error instanceof Refusal ? 1 : 4
   }
 }
@@ -109,7 +108,9 @@ async function moveSatellites(
     ...(remaining > 0 ? [`${name(drained)} still has ${remaining} satellites`] : []),
   ]
   const error = problems.length > 0 ? problems.join('; ') : undefined
-  if (options.json) process.stdout.write(`${JSON.stringify({ moved, failed, parents: after.parents, error })}\n`)
+  const changed = moving.length > 0 || after.parents.some((one, i) => one.drained !== before.parents[i]?.drained)
+  if (options.json)
+    process.stdout.write(`${JSON.stringify({ changed, moved, failed, parents: after.parents, error })}\n`)
   else {
     const loads = after.parents.filter(one => one.member && one.capacity !== 0)
     const now = loads.map(one => `${name(one.node)} has ${one.satellites}${one.drained ? ' (drained)' : ''}`)

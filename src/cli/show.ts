@@ -17,6 +17,7 @@ import { compactVersion, type Event, type Header } from '../trace/format.ts'
 import { type Recording, type Stored, withRecordings } from './conform/recordings.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
+import { type OutputOptions, printResult } from './shared/output.ts'
 import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
@@ -29,7 +30,7 @@ interface ShowOptions extends ReplayOptions {
 }
 
 /** Draws traces, or the events in the logs of a cluster, with all files merged into one order. */
-export async function run(files: readonly string[], options: ShowOptions): Promise<number> {
+export async function run(files: readonly string[], options: ShowOptions & OutputOptions): Promise<number> {
   const title = files.map(one => (one === '-' ? 'standard input' : one)).join(', ')
   const wanted = options.report.map(parseReportRequest)
   for (const [i, one] of wanted.entries())
@@ -38,6 +39,9 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
       return misuse
     }
   const drawn = wanted.flatMap(one => (one ? [{ ...one, format: one.format as Drawing['format'] }] : []))
+  const written = drawn.flatMap(one => one.file ?? [])
+  if (options.json && written.length < drawn.length)
+    return refuse('--json needs standard output, so give each report a file')
   if (isReversed(options)) return refuse('--since is after --until')
   const code = await withFiles(files, (given, nameOf) =>
     options.logs
@@ -49,6 +53,7 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
         ),
   )
   if (code === 0 && drawn.length === 0) process.stderr.write('muster: nothing was drawn: add --report html=FILE\n')
+  if (code === 0) printResult(options, { changed: written.length > 0, files: written }, '')
   return code
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, rmSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { controlPath } from '../runtime/control/control.ts'
 import { systemFolders } from '../runtime/control/state-folder.ts'
 import { runNow } from '../runtime/host/file-work.ts'
@@ -17,9 +18,10 @@ import { hasStandIn, installStandIn, removeStandIn, standInUnit } from '../runti
 import { isWrapper } from '../runtime/resources/agents/tool-folder.ts'
 import { checkpointLink, checkpointOf } from '../runtime/resources/cib/checkpoints.ts'
 import { cibIn, nodeAt } from './shared/live.ts'
+import { asLines, type OutputOptions, printResult } from './shared/output.ts'
 import { refuse } from './shared/refuse.ts'
 
-interface ToolsOptions {
+interface ToolsOptions extends OutputOptions {
   readonly folder: string
   readonly state?: string
 }
@@ -60,15 +62,24 @@ async function listAfter(
   if (!existsSync(folder)) return refuse(`there is no folder ${folder}`)
   const isSystem = folder === systemFolder
   const isPackaged = isSystem && existsSync('/usr/bin/dpkg-divert') && existsSync('/var/lib/dpkg/status')
+  const files = wrappedTools.map(tool => path.join(folder, tool))
+  const found = () => ({
+    tools: files.map(file => ({ file, state: stateOf(file) })),
+    standIn: isSystem && hasStandIn(),
+  })
+  const before = found()
   try {
     await change(folder, isPackaged ? byDpkg : byRenaming)
   } catch (error) {
     return refuse(`cannot change ${folder}: ${(error as Error).message.trim()}`)
   }
-  const files = wrappedTools.map(tool => path.join(folder, tool))
+  const now = found()
   const width = Math.max(...files.map(file => file.length))
-  for (const file of files) process.stdout.write(`${file.padEnd(width)}  ${stateOf(file)}\n`)
-  if (isSystem && hasStandIn()) process.stdout.write(`${standInUnit} is a stand-in, for crmsh\n`)
+  const lines = [
+    ...now.tools.map(({ file, state }) => `${file.padEnd(width)}  ${state}`),
+    ...(now.standIn ? [`${standInUnit} is a stand-in, for crmsh`] : []),
+  ]
+  printResult(options, { changed: !isDeepStrictEqual(before, now), ...now }, asLines(lines))
   return 0
 }
 

@@ -14,12 +14,12 @@ const choiceLimitMs = 20_000
 
 /** `muster view list`. */
 export function list(options: ViewOptions): Promise<number> {
-  return printing(options, groupsOf)
+  return printing(options, {}, groupsOf)
 }
 
 /** `muster view choose`: lets the state of one node's process continue, and waits for the next view. */
 export function choose(group: string, side: string, options: ViewOptions): Promise<number> {
-  return printing(options, async node => {
+  return printing(options, { changed: true }, async node => {
     const current = async (): Promise<readonly ViewStatus[]> =>
       (await groupsOf(node)).filter(one => one.group === group)
     if ((await current()).length === 0) throw new Error('this node has no such group; muster view list shows them')
@@ -50,6 +50,7 @@ async function idOf(node: Ask, side: string): Promise<number> {
 /** Exit codes: 0 done, 1 refused, 4 misuse or no node answers. */
 async function printing(
   { state, json }: ViewOptions,
+  more: { readonly changed?: true },
   action: (node: Ask) => Promise<readonly ViewStatus[]>,
 ): Promise<number> {
   try {
@@ -59,12 +60,13 @@ async function printing(
         .map(([name, value]) => `${name.padEnd(18)}${value}\n`)
         .join(''),
     )
-    process.stdout.write(json ? `${JSON.stringify({ groups })}\n` : texts.join('\n') || 'No group has views here.\n')
+    process.stdout.write(
+      json ? `${JSON.stringify({ ...more, groups })}\n` : texts.join('\n') || 'No group has views here.\n',
+    )
     return 0
   } catch (error) {
     const { message } = error as Error
-    if (json) process.stdout.write(`${JSON.stringify({ error: message })}\n`)
-    else process.stderr.write(`muster view: ${message}\n`)
+    process.stderr.write(`muster view: ${message}\n`)
     return error instanceof Refusal ? 1 : 4
   }
 }

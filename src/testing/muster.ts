@@ -41,7 +41,10 @@ export async function muster(...args: readonly string[]): Promise<Ran> {
   process.exitCode = undefined
   try {
     await import(`${pathToFileURL(cli).href}?call=${calls++}`)
-    return { status: Number(process.exitCode ?? 0), ...output }
+    const status = Number(process.exitCode ?? 0)
+    if (args.includes('--json') && !args.includes('--help'))
+      (await import('./output-schema.ts')).holdAgainstSchema(args, status, output.stdout)
+    return { status, ...output }
   } finally {
     for (const one of restore) one()
     for (const one of process.stdout.listeners('error'))

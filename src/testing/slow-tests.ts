@@ -42,6 +42,7 @@ export const slowTests: readonly string[] = [
   'src/cli/node/network.test.ts',
   'src/cli/report/report.test.ts',
   'src/cli/resources/configure/configure.test.ts',
+  'src/cli/resources/routine.test.ts',
   'src/cli/setup/setup.test.ts',
   'src/cli/simulate/simulate.test.ts',
   'src/client/client.test.ts',

@@ -2,9 +2,10 @@
 
 use cluster/authority: heedingQuorum
 use cluster/messages: Configuration, Announce, Synchronized, ringNodesOf
+use cluster/edit-turns: EpochsDropped
 use cluster/properties: Superseded
 use cluster/replication: Discarded, effective, mostDiscarded, redefined
-use cluster/revisions: descends, older
+use cluster/revisions: descends, older, sharedEpoch
 
 part of Replicator {
   fn allHaveIt(): bool =
@@ -35,6 +36,8 @@ part of Replicator {
     when mayStay else "a member has to leave first"
     let foreign = isForeignTo(sender ?? self)
     let before = configuration()
+    let shared = if foreign then 0 else sharedEpoch(before.lineage, given.lineage)
+    if shared < revision().epoch { emit EpochsDropped(after: shared, through: revision().epoch) }
     if foreign {
       setAside()
       store(given)

@@ -32,15 +32,19 @@ interface Source extends Lines {
   readonly nodes: readonly ConfSection[]
 }
 
+/** The ring nodes, with their addresses as they are written. */
+export function nodesIn(conf: CorosyncConf, text: string): NewNode[] {
+  return sourceOf(conf, text).nodes.map((section, i) => ({
+    name: nameOf(conf.nodes[i] as NodeConf),
+    addresses: [...linksOf(section).values()],
+  }))
+}
+
 /** Appends a node, indented like the last one. Throws `WrongRequest`. */
 export function withNode(conf: CorosyncConf, text: string, added: NewNode): NodelistEdit {
   const source = sourceOf(conf, text)
   const last = source.nodes.at(-1) as ConfSection
-  const listed = source.nodes.map((section, i) => ({
-    name: nameOf(conf.nodes[i] as NodeConf),
-    addresses: [...linksOf(section).values()],
-  }))
-  checkFits(added, listed)
+  checkFits(added, nodesIn(conf, text))
   if (conf.satellites?.nodes.some(one => one.name?.toLowerCase() === added.name.toLowerCase()))
     throw new WrongRequest(`there is already a satellite ${added.name}`)
   const node = { id: nextId(source), name: added.name, address: added.addresses[0] as string, votes: 1 }

@@ -63,6 +63,7 @@ function wrapping(name: 'list' | 'install' | 'remove', verb: Verb): Verb {
   return verb
     .option('--folder <folder>', 'where the tools are', '/usr/sbin')
     .option('--state <folder>', 'state folder of the node that the wrappers call (default: the installed one)')
+    .option(...json)
     .action(async options => setExitCode((await import('../tools.ts'))[name](options)))
 }
 

@@ -261,7 +261,7 @@ export const constraint: Noun = new Noun('constraint', 'list, create and delete 
   ],
 })
 
-export const agent: Noun = new Noun('agent', 'list and describe resource and fence agents', {
+export const agent: Noun = new Noun('agent', 'list and describe agents, and configure alert agents', {
   actions: [
     calling(
       query(
@@ -279,6 +279,22 @@ export const agent: Noun = new Noun('agent', 'list and describe resource and fen
       ),
       async () => (await listings()).describe,
     ),
+    change(
+      'createAlert',
+      new Verb(
+        'create-alert <id> <path> [settings...]',
+        "call this program at each event; the settings have crmsh's syntax",
+        'muster agent create-alert log /usr/local/bin/alert_file.sh to /var/log/cluster-alerts',
+      ),
+    ),
+    onNode(
+      query(
+        new Verb('test-alert <id>', 'call it on this node, once for each recipient', 'muster agent test-alert log'),
+      ),
+      objects,
+      'testAlert',
+    ),
+    change('removeAlert', new Verb('delete-alert <id>', 'delete an alert', 'muster agent delete-alert log')),
   ],
 })
 

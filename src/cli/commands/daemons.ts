@@ -61,6 +61,7 @@ const runNode: Verb = daemon(
   .addOption(promises('manual'))
   .option('--trace-secrets', 'with --trace: also record each CIB in clear, with its passwords')
   .option('--cib <file>', 'run the resources of this CIB')
+  .option('--standby', 'join in standby, and take resources only after muster node online')
   .optionsGroup('For a booth.conf:')
   .addOption(
     new Option(
@@ -92,7 +93,7 @@ const runNode: Verb = daemon(
     return setExitCode((await loadFrugally(() => import('../node/node.ts'))).run(options))
   })
 
-export const node: Noun = new Noun('node', 'run a node, or put one in standby', {
+export const node: Noun = new Noun('node', 'run a node, put one in standby, or stop them all', {
   otherwise: runNode,
   startsDaemon: true,
   actions: [runNode, ...nodeActions],

@@ -40,6 +40,7 @@ export const show: Verb = new Verb(
       'allSteps',
     ]),
   )
+  .option(...json)
   .optionsGroup('For traces:')
   .option('--since <time>', 'draw from this time or age on, such as 12h or "2027-01-05 23:10"', moment)
   .option('--until <time>', 'draw up to this time or age', moment)
@@ -65,6 +66,7 @@ export const recheck: Noun = new Noun('recheck', "check this machine's new trace
     runRecheck,
     new Verb('clear', 'clear the rejections, and delete their evidence', 'muster recheck clear')
       .option(...states)
+      .option(...json)
       .action(async options => setExitCode((await import('../recheck/recheck.ts')).clear(options))),
   ],
 })
@@ -87,6 +89,7 @@ export const report: Verb = new Verb(
   )
   .addOption(new Option('--local', 'collect only this machine').conflicts('node'))
   .option('--trace-secrets', 'also take traces of 0.7.0 and earlier, which have the messages of applications in clear')
+  .option(...json)
   .optionsGroup('For other paths, on every machine:')
   .option(...states)
   .option('--config <file>', 'the corosync.conf or booth.conf; may be given for each', repeated)

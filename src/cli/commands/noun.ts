@@ -9,6 +9,14 @@ interface NounParts {
   readonly startsDaemon?: true
 }
 
+/** The actions that pcs, crmsh or habit call by other names. */
+const synonyms = new Map([
+  ['start', ['enable']],
+  ['stop', ['disable', 'stop-all']],
+  ['list', ['status']],
+  ['unstandby', ['online']],
+])
+
 /** A command whose next word is an action: `muster resource move web beta`. */
 export class Noun extends Command {
   readonly actions: readonly Verb[]
@@ -53,6 +61,8 @@ export class Noun extends Command {
     if (word === undefined || word.startsWith('-')) return words
     if (this.actions.some(one => one.name() === word)) return [word, ...words.toSpliced(at, 1)]
     if (this.usual?.registeredArguments.length) return words
+    const meant = this.actions.find(one => synonyms.get(word)?.includes(one.name()))
+    if (meant) return this.error(`error: unknown action ${word}; did you mean ${meant.name()}?`)
     return this.error(`error: unknown action ${word}; expected ${this.actions.map(one => one.name()).join(', ')}`)
   }
 }

@@ -10,7 +10,9 @@ export function calling(verb: Verb, load: () => Promise<Run>): Verb {
   return verb.action(async () => {
     const [{ withErrorReport }, run] = await Promise.all([import('../resources/change.ts'), load()])
     return setExitCode(
-      withErrorReport(verb.parent?.name() ?? '', () => run(verb.opts() as never, ...(verb.processedArgs as never[]))),
+      withErrorReport(verb.parent?.name() ?? '', verb.opts(), () =>
+        run(verb.opts() as never, ...(verb.processedArgs as never[])),
+      ),
     )
   })
 }

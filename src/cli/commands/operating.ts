@@ -52,11 +52,9 @@ export const quorum: Noun = new Noun('quorum', 'show quorum or change votes, lik
   actions: [
     quorumStatus,
     withDaemon(
-      new Verb('expected', 'set the expected votes on all nodes', 'muster quorum expected 1').argument(
-        '<votes>',
-        '',
-        wholeNumber,
-      ),
+      new Verb('expected', 'set the expected votes on all nodes', 'muster quorum expected 1')
+        .argument('<votes>', '', wholeNumber)
+        .option('--dry-run', 'change nothing; print the present and the new votes'),
       votes,
       'setExpected',
     ),
@@ -132,6 +130,7 @@ export const reload: Verb = new Verb(
   'muster reload --state /var/lib/muster/1',
 )
   .option(...state)
+  .option(...json)
   .action(async options => setExitCode(withState(options, (await import('../reload.ts')).run)))
 
 /** Fills in the default of `--state`. */

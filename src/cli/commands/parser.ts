@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { packageVersion } from '../../spec-loader/project.ts'
+import { withJsonRefusal } from '../shared/output.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { type Definition, Program } from './noun.ts'
@@ -32,7 +33,11 @@ export function parserOf(
 }
 
 /** Runs a command line and sets the exit code. */
-export async function execute(parser: Command, argv: readonly string[]): Promise<void> {
+export function execute(parser: Command, argv: readonly string[]): Promise<void> {
+  return argv.includes('--json') ? withJsonRefusal(() => parse(parser, argv)) : parse(parser, argv)
+}
+
+async function parse(parser: Command, argv: readonly string[]): Promise<void> {
   // The reader of the output may close the pipe early, as `head` does.
   process.stdout.on('error', (error: { code?: string }) => {
     if (error.code === 'EPIPE') process.exit()

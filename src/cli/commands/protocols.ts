@@ -1,15 +1,14 @@
 import { json, repeated, setExitCode, spec, Verb, wholeNumber } from './verb.ts'
 
-export const newProject: Verb = new Verb(
-  'new <folder>',
-  'create a project for your own protocol',
-  'muster new lock',
-).action(async folder => setExitCode((await import('../new.ts')).run(folder)))
+export const newProject: Verb = new Verb('new <folder>', 'create a project for your own protocol', 'muster new lock')
+  .option(...json)
+  .action(async (folder, options) => setExitCode((await import('../new.ts')).run(folder, options)))
 
 export const test: Verb = new Verb('test', "check a project's models, scenarios, mutants and traces", 'muster test')
   .option('--app <module>', 'for traces: JavaScript module that exports `externs`')
   .option('--map <file>', "for traces: mapping from a program's names to those of the spec")
   .option(...spec)
+  .option(...json)
   .action(async options => setExitCode((await import('../test/project.ts')).run(options)))
 
 export const evidence: Verb = new Verb(
@@ -54,11 +53,12 @@ export const gen: Verb = new Verb(
   .option('--tla <model>', 'write MODEL.tla and MODEL.cfg for TLC')
   .option('--out <folder>', 'output folder (default: gen/, or with --tla the current folder)')
   .option(...spec)
+  .option(...json)
   .action(async ({ tla, ...options }) =>
     setExitCode(
       tla === undefined
         ? (await import('../gen/gen.ts')).run(options)
-        : (await import('../gen/tla.ts')).run(tla, options.out ?? '.', options.spec),
+        : (await import('../gen/tla.ts')).run(tla, options.out ?? '.', options),
     ),
   )
 
@@ -68,6 +68,7 @@ export const fmt: Verb = new Verb(
   'muster fmt spec/totem/evs.mu',
 )
   .option('--check', 'write nothing; list unformatted files and exit 1 if there are any')
+  .option(...json)
   .action(async (files, options) => setExitCode((await import('../fmt.ts')).run(files, options)))
 
 export const lsp: Verb = new Verb('lsp', 'run the language server for editors', 'muster lsp')

@@ -17,7 +17,7 @@ function change(name: keyof Awaited<ReturnType<typeof operations>>, verb: Verb):
 function placing(verb: Verb): Verb {
   return verb
     .option('--promoted', 'only the promoted role')
-    .option('--lifetime <duration>', 'end after this duration of ISO 8601, such as PT30M or P1D')
+    .option('--lifetime <duration>', 'end after this duration, such as 30m, 2h or P1D')
 }
 
 const force = ['--force', 'set a name or value that looks mistyped'] as const
@@ -55,7 +55,7 @@ export const resource: Noun = new Noun('resource', 'show, create, move and chang
         new Verb(
           'ban <resource> [node]',
           'keep it off this node, or off where it is',
-          'muster resource ban web alpha --lifetime PT30M',
+          'muster resource ban web alpha --lifetime 30m',
         ),
       ),
     ),
@@ -118,6 +118,13 @@ export const nodeActions: readonly Verb[] = [
     new Verb('standby <node>', 'move its resources away, also across restarts', 'muster node standby beta --wait'),
   ),
   change('online', new Verb('online <node>', 'take it out of standby', 'muster node online beta')),
+  onNode(
+    forAnyChange(
+      new Verb('stop-all', 'stop all resources without a failover, and then all ring nodes', 'muster node stop-all'),
+    ).hook('preAction', verb => void verb.setOptionValue('wait', false)),
+    operations,
+    'stopAll',
+  ),
   change(
     'setAttributes',
     new Verb(

@@ -1,7 +1,7 @@
 import { Noun } from './noun.ts'
-import { refusingRepeats, setExitCode, Verb } from './verb.ts'
+import { json, refusingRepeats, setExitCode, Verb } from './verb.ts'
 
-function calling(name: 'create' | 'add' | 'remove', verb: Verb): Verb {
+function calling(name: 'create' | 'add' | 'remove' | 'changeKey', verb: Verb): Verb {
   const complete = verb
     .option('--root <folder>', 'use etc/corosync and etc/muster below this folder', '/')
     .option(
@@ -9,8 +9,9 @@ function calling(name: 'create' | 'add' | 'remove', verb: Verb): Verb {
       "replace existing files, keeping numbered backups; change the nodes despite the check's findings",
     )
     .option('--dry-run', 'print and check the files, and write nothing')
-  return refusingRepeats(complete).action(async (operand, options) =>
-    setExitCode((await import('../setup/setup.ts'))[name](operand, options)),
+    .option(...json)
+  return refusingRepeats(complete).action(async () =>
+    setExitCode((await import('../setup/setup.ts'))[name](verb.processedArgs[0] as never, verb.opts())),
   )
 }
 
@@ -24,7 +25,7 @@ const create = calling(
   ).option('--name <name>', 'name of the cluster (default: muster)'),
 )
 
-export const setup: Noun = new Noun('setup', 'write the files of a new cluster, or add or remove a node', {
+export const setup: Noun = new Noun('setup', 'write the files of a new cluster, or change its nodes or its key', {
   otherwise: create,
   actions: [
     create,
@@ -41,5 +42,6 @@ export const setup: Noun = new Noun('setup', 'write the files of a new cluster, 
       'remove',
       new Verb('remove <name>', 'remove a node or a satellite from the files', 'muster setup remove delta'),
     ),
+    calling('changeKey', new Verb('key', "replace the ring's key", 'muster setup key')),
   ],
 })

@@ -66,4 +66,6 @@ export const certificates: Verb = new Verb(
   'certificates <booth.conf> <folder>',
   'make trial TLS certificates for the members of a booth.conf',
   'muster certificates booth.conf tls',
-).action(async (file, folder) => setExitCode((await import('../certificates.ts')).run(file, folder)))
+)
+  .option(...json)
+  .action(async (file, folder, options) => setExitCode((await import('../certificates.ts')).run(file, folder, options)))

@@ -4,10 +4,11 @@ import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { conventionsOf } from '../../project/tsconfig.ts'
 import { loadPortable, loadSpecs, packageRoot, shippedFolder, specFolder } from '../../spec-loader/load.ts'
 import { printProblems } from '../../spec-loader/problems.ts'
+import { asLines, type OutputOptions, printResult } from '../shared/output.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 
-interface GenOptions {
+interface GenOptions extends OutputOptions {
   readonly check?: boolean
   readonly out?: string
   readonly spec?: string
@@ -40,7 +41,7 @@ export async function run(options: GenOptions): Promise<number> {
   const files = generatedFiles(program, own ? conventionsOf(root) : undefined)
   const foreign = own && [...files.keys()].map(file => path.join(out, file)).find(isHandwritten)
   if (foreign) return refuse(`${foreign} was not generated and would be overwritten; move it, or use --out`)
-  return synchronise(out, files, options.check === true)
+  return synchronise(out, files, options.check === true, options)
 }
 
 function isHandwritten(file: string): boolean {
@@ -48,12 +49,20 @@ function isHandwritten(file: string): boolean {
 }
 
 /** Makes a folder match the given files, or with `check` only reports the differences. Returns the exit code. */
-export function synchronise(folder: string, files: ReadonlyMap<string, string>, check: boolean): number {
+export function synchronise(
+  folder: string,
+  files: ReadonlyMap<string, string>,
+  check: boolean,
+  output: OutputOptions = {},
+): number {
   const drift = driftOf(folder, files)
   if (!check) for (const one of drift) write(folder, one, files.get(one.file))
   const shown = path.relative(process.cwd(), folder) || '.'
-  for (const one of drift) process.stdout.write(`${shown}/${one.file}: ${check ? one.how : done[one.how]}\n`)
-  if (check && drift.length > 0) process.stdout.write('run npm run gen to update the generated files\n')
+  const lines = [
+    ...drift.map(one => `${shown}/${one.file}: ${check ? one.how : done[one.how]}`),
+    ...(check && drift.length > 0 ? ['run npm run gen to update the generated files'] : []),
+  ]
+  printResult(output, { changed: drift.length > 0, files: drift.map(one => `${shown}/${one.file}`) }, asLines(lines))
   return check && drift.length > 0 ? 1 : 0
 }
 

@@ -5,12 +5,17 @@ import { tlcConfig } from '../../emit/tla/tla.ts'
 import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
 import { unknownModelMessage } from '../../spec-loader/no-model.ts'
 import { printProblems } from '../../spec-loader/problems.ts'
+import { asLines, type OutputOptions, printResult } from '../shared/output.ts'
 
 /**
  * Writes MODEL.tla and MODEL.cfg, for TLC. Exit codes: 0, or 4 if the model is unknown, the specs have errors, or the
  * model uses a feature that the translation lacks.
  */
-export async function run(name: string, folder: string, spec?: string): Promise<number> {
+export async function run(
+  name: string,
+  folder: string,
+  { spec, ...output }: OutputOptions & { readonly spec?: string } = {},
+): Promise<number> {
   const specs = await loadModels([name], spec)
   if (!specs.program) {
     printProblems(specs)
@@ -28,14 +33,13 @@ export async function run(name: string, folder: string, spec?: string): Promise<
     return 4
   }
   mkdirSync(folder, { recursive: true })
-  for (const [ending, text] of [
-    ['tla', made.text],
-    ['cfg', tlcConfig(made, [...made.always.values(), ...made.live.values()])],
-  ] as const) {
+  const texts = { tla: made.text, cfg: tlcConfig(made, [...made.always.values(), ...made.live.values()]) }
+  const files = Object.entries(texts).map(([ending, text]) => {
     const file = path.join(folder, `${name}.${ending}`)
     writeFileSync(file, text)
-    process.stdout.write(`${path.relative(process.cwd(), file)}: written\n`)
-  }
-  for (const one of made.leftOut) process.stdout.write(`not exported: ${one}\n`)
+    return path.relative(process.cwd(), file)
+  })
+  const notes = made.leftOut.map(one => `not exported: ${one}`)
+  printResult(output, { changed: true, files, notes }, asLines([...files.map(file => `${file}: written`), ...notes]))
   return 0
 }

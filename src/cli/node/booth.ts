@@ -89,7 +89,7 @@ export async function run(options: NodeOptions): Promise<number> {
       log,
       reread: () => reread(options),
       drawIncarnation: () => randomInt(1, 2 ** 31),
-      control: options.control,
+      ...(options.control !== undefined && { control: options.control }),
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: ({ tickets }) => Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       services: [

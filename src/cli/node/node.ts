@@ -259,7 +259,7 @@ async function liveOptions(
     ipc: options.corosyncIpc === true,
     ...(watchdog && { watchdog }),
     ...(metrics && { metrics }),
-    ...(resources && { members }),
+    ...(resources && { members, standby: options.standby }),
     ...(satelliteList && {
       parenthood: { listing: withKey(satelliteList), satellite: await satelliteMachine(resources) },
     }),

@@ -27,6 +27,7 @@ export interface NodeOptions {
   readonly earlyViews?: boolean
   /** For a corosync.conf: the CIB to run. */
   readonly cib?: string
+  readonly standby?: boolean
   /** For a booth.conf: the command that receives ticket changes. */
   readonly ticketCommand?: string
   /** For a booth.conf: the state folder of the node that receives ticket changes. */

@@ -4,6 +4,7 @@ import { makeTrustedFolder } from '../../os/trust.ts'
 import { type RecordingStatus, recheckFolder, recordingStatus, verdictText } from '../../trace/rechecks.ts'
 import { storeFolder } from '../../trace/segments.ts'
 import { journalPrefix } from '../shared/daemon.ts'
+import { asLines, printResult } from '../shared/output.ts'
 import { refuse } from '../shared/refuse.ts'
 import { foldersIn, stateFolders } from '../shared/stores.ts'
 import { Results } from './results.ts'
@@ -37,12 +38,16 @@ export async function run(options: RecheckOptions): Promise<number> {
 }
 
 /** `muster recheck clear`. The same records are not checked again. */
-export function clear(options: RecheckOptions): Promise<number> {
-  return forEachRecording(options.state, recheckFolder, (folder, results) => {
+export async function clear(options: RecheckOptions): Promise<number> {
+  const [files, lines]: [string[], string[]] = [[], []]
+  const failed = await forEachRecording(options.state, recheckFolder, (folder, results) => {
     const { rejected, undetermined } = results.read()
     results.clear()
-    process.stdout.write(`${folder}: ${rejected || undetermined ? 'cleared' : 'nothing to clear'}\n`)
+    if (rejected || undetermined) files.push(folder)
+    lines.push(`${folder}: ${rejected || undetermined ? 'cleared' : 'nothing to clear'}`)
   })
+  if (!failed || lines.length > 0) printResult(options, { changed: files.length > 0, files }, asLines(lines))
+  return failed
 }
 
 /** An error in one state folder does not keep the others from their turn. */

@@ -13,6 +13,7 @@ import {
 } from '../../formats/input/muster-report.ts'
 import { save } from '../../formats/input/unpack.ts'
 import { utcText } from '../../trace/rechecks.ts'
+import { type OutputOptions, printResult } from '../shared/output.ts'
 import { refuse } from '../shared/refuse.ts'
 import { stateFolders } from '../shared/stores.ts'
 import { localMembers, machineId } from './local.ts'
@@ -30,7 +31,7 @@ interface Outcome {
 const connectionsAtOnce = 8
 
 /** `muster report`. Exit codes: 0 complete, 2 written without some nodes or files, 4 not written. */
-export async function run(given: ReportOptions): Promise<number> {
+export async function run(given: ReportOptions & OutputOptions): Promise<number> {
   const options = { ...given, since: Math.max(0, given.since) }
   const { output = `${reportTop}-${utcText(Date.now()).replace(/[-:]/g, '')}.tar.gz` } = options
   const outcome: Outcome = { nodes: [], unreached: [] }
@@ -44,6 +45,7 @@ export async function run(given: ReportOptions): Promise<number> {
   }
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt)
   try {
+    if (output === '-' && given.json) throw new Error('--json needs standard output, so give --output a file')
     checkUse(options, output)
     const archive = tarball(collect(options, scratch, outcome))
     if (output === '-') await pipeline(archive, process.stdout, { end: false })
@@ -58,7 +60,9 @@ export async function run(given: ReportOptions): Promise<number> {
   for (const line of omissions) process.stderr.write(`muster: ${line}\n`)
   const names = outcome.nodes.map(one => one.name).join(', ')
   if (output !== '-')
-    process.stdout.write(
+    printResult(
+      given,
+      { changed: true, files: [output], notes: omissions },
       `Collected ${names} since ${utcText(options.since)}. Next:\n  muster explain ${shellWord(output)}\nMasking may miss a secret, so read the archive before you share it.\n`,
     )
   return omissions.length > 0 ? 2 : 0

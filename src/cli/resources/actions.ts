@@ -2,20 +2,69 @@ import { shellWord } from '../../core/shell.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { idOf, lineageOf, membersOf, nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { Refusal } from '../../runtime/control/control.ts'
+import type { TransientAttribute } from '../../runtime/resources/attributes.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
-import { type Change, type ChangeResult, cibChange, requireQuorum, wasDisconnected } from './change.ts'
+import { type Change, type ChangeResult, type CibChange, cibChange, requireQuorum, wasDisconnected } from './change.ts'
 import { membersIn, stranded, vacated } from './goals.ts'
 
 // The actions on resources and nodes that are more than one edit of the CIB.
 
 const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, node))
 
-export function standby(name: string, on: boolean): Change {
+function setStandby(name: string, on: boolean): CibChange {
   return {
     ...cibChange({ do: 'resources-edit', action: on ? 'standby' : 'online', node: name }),
     make: node => node<ChangeResult>({ do: 'resources-standby', node: name, on }),
-    ...(on && { unmet: vacated(name), warnings: stranded }),
+  }
+}
+
+export function standby(name: string): CibChange {
+  return { ...setStandby(name, true), unmet: vacated(name), warnings: stranded }
+}
+
+/** It also ends the standby in which a node has started, which is a transient attribute. */
+export async function online(node: Ask, name: string): Promise<CibChange> {
+  const permanent = setStandby(name, false)
+  const { attributes } = await node<{ readonly attributes: readonly TransientAttribute[] }>({
+    do: 'attributes',
+    node: name,
+    name: 'standby',
+  })
+  const held = attributes.find(one => one.value !== null)
+  if (!held) return permanent
+  const ending = transient(name, { standby: null })
+  return {
+    ...permanent,
+    besides: [`- transient attribute standby=${held.value} of ${held.node}`],
+    make: async node => ({ ...(await permanent.make(node)), ...(await ending.make(node)) }),
+    propose: async (node, live) => ({
+      ...(await permanent.propose(node, live)),
+      ...(await ending.propose(node, live)),
+    }),
+  }
+}
+
+const toResume = 'muster property set stop-all-resources='
+
+export function stopAll(timeout: number): CibChange {
+  const stopping = cibChange({ do: 'resources-edit', action: 'property', values: { 'stop-all-resources': 'true' } })
+  return {
+    ...stopping,
+    besides: ['The daemons of all ring nodes stop.'],
+    hint: `When the nodes run again, start the resources with: ${toResume}`,
+    make: async node => {
+      await node({ do: 'resources-stop-all', dryRun: true })
+      const made = await stopping.make(node)
+      try {
+        await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs)
+        await node({ do: 'resources-stop-all' })
+        return made
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error
+        throw new Refusal(`${error.message}. The resources stay stopped until: ${toResume}`, error.code)
+      }
+    },
   }
 }
 

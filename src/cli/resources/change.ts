@@ -1,8 +1,9 @@
 import type { Proposal } from '../../advise/cib/dry-run/dry-run.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type PlacementChange, placementLines } from '../../report/placement-changes.ts'
-import { failedOperationText } from '../../report/resources-text.ts'
+import { failedOperationText, problemTexts } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { QuorumStatus } from '../../runtime/groups/quorum-info.ts'
 import type { ErrorCode } from '../../runtime/protocol/errors.ts'
@@ -42,6 +43,12 @@ export interface Change {
   readonly revised?: Revised
 }
 
+export interface CibChange extends Change {
+  readonly preview: (node: Ask) => Promise<Preview>
+  /** What it changes besides the CIB, as lines of a difference. */
+  readonly besides?: readonly string[]
+}
+
 /** How a command changes the text of the configuration. */
 export interface Revised {
   readonly changed: boolean
@@ -75,7 +82,7 @@ export function cibChange(
   request: NodeRequest,
   reword: (line: string, code?: ErrorCode) => string = withoutPosition,
   checked?: 'checked',
-): Change & { readonly preview: (node: Ask) => Promise<Preview> } {
+): CibChange {
   function ask<T>(node: Ask, more: object): Promise<T> {
     return node<T>({ ...request, ...more }).catch((error: Error) => {
       if (wasDisconnected(error) && !('dryRun' in more)) throw new Unreachable(`${error.message}. ${disconnectAdvice}`)
@@ -121,12 +128,13 @@ function withoutPosition(line: string): string {
 
 /**
  * Reads a CIB file and returns its text. It prints the mistakes that can be found without the cluster's CIB, with line and column. If the
- * file is invalid, it throws a `Misuse` with no message, since the reasons have been printed.
+ * file is invalid, it throws a `Misuse` without the reasons, since they have been printed.
  */
 export async function checkedCib(file: string): Promise<string> {
   const { findings, cluster, text } = await loadCib(file, [], { previous: 'unknown' }, 'exact')
   process.stderr.write(findings)
-  if (!cluster) throw new Misuse('')
+  const advice = `this command takes XML. For crmsh's syntax, use muster cib apply ${shellWord(file)}`
+  if (!cluster) throw new Misuse(file.endsWith('.crm') ? advice : '')
   return text
 }
 
@@ -146,7 +154,7 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
     const proposed = await change.propose(node, live)
     const proposal = { ...proposed, attached: await attachedAmongAdded(node, live, proposed.cib) }
     if (change.revised && !options.json) process.stdout.write(revisedText(change.revised, 'planned'))
-    ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options, change.revised)
+    ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options, { changed: true, ...change.revised })
     return codes.done
   }
   const start = options.wait ? await startOf(node) : undefined
@@ -161,6 +169,7 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
     ...(unmet.length > 0 ? [] : ['done']),
   ]
   const fields = {
+    changed: true,
     ...made,
     ...change.revised,
     ...(result && { changes, fenced, unmet }),
@@ -212,7 +221,7 @@ async function outcome(
         ...unmet,
         ...(unmet.length > 0 ? after.notes : []),
       ],
-      warnings: change.warnings?.(before, after) ?? [],
+      warnings: [...(change.warnings?.(before, after) ?? []), ...(unmet.length > 0 ? [] : problemTexts(after))],
     }
   } catch (error) {
     // The change has been made, so this error must not look like a refusal.
@@ -237,13 +246,19 @@ function newFailures(before: ResourcesStatus, after: ResourcesStatus): readonly 
 }
 
 /** Runs a command, and turns its expected errors into a message and an exit code. */
-export async function withErrorReport(verb: string, command: () => Promise<number>): Promise<number> {
+export async function withErrorReport(
+  verb: string,
+  { json }: ChangeOptions,
+  command: () => Promise<number>,
+): Promise<number> {
   try {
     return await command()
   } catch (error) {
     const refused = error instanceof Refusal || error instanceof WrongRequest
     if (!refused && !(error instanceof Misuse || error instanceof Unreachable)) throw error
     if (error.message !== '') process.stderr.write(`muster ${verb}: ${error.message}\n`)
+    if (json && error instanceof Refusal)
+      process.stdout.write(`${JSON.stringify({ error: error.message, code: error.code })}\n`)
     return refused ? codes.refused : codes.misuse
   }
 }

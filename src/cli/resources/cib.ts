@@ -7,7 +7,7 @@ import { Refusal } from '../../runtime/control/control.ts'
 import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
 import type { Ask } from '../shared/live.ts'
-import { checkedCib, cibChange, codes, Misuse, positionedIn } from './change.ts'
+import { type CibChange, checkedCib, cibChange, codes, Misuse, positionedIn } from './change.ts'
 import type { GuardOptions } from './configure/guards.ts'
 
 // The commands that print the CIB or its history as they are stored, or change it as XML. The exit codes are those of `muster resource`.
@@ -89,12 +89,7 @@ function editOf({ ifEpoch, message, force }: EditOptions): Edit {
 }
 
 /** `--force` is also for a ring without a CIB, which has no status to show whether a deleted resource can stop. */
-async function edit(
-  node: Ask,
-  change: ReturnType<typeof cibChange>,
-  given: EditOptions,
-  needsConsent = false,
-): Promise<number> {
+async function edit(node: Ask, change: CibChange, given: EditOptions, needsConsent = false): Promise<number> {
   const options = given.force ? { ...given, stop: false } : given
   return (await import('./configure/revise.ts')).reviseOnNode(node, change, options, needsConsent)
 }

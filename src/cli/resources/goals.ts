@@ -64,12 +64,21 @@ export function vacated(node: string): Goal {
     resources.flatMap(one => (one.on.includes(node) ? `${one.name} is still active on ${node}` : []))
 }
 
-/** Warns of enabled resources that no longer run anywhere, which a ban or standby is rarely meant to cause. */
+/** Warns of enabled resources that no longer run or are promoted anywhere, which a ban or standby is rarely meant to cause. */
 export function stranded(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {
-  const active = new Set(before.resources.flatMap(one => (one.on.length > 0 ? one.name : [])))
-  return after.resources.flatMap(({ name, on, disabled }) =>
-    active.has(name) && on.length === 0 && !disabled
-      ? `${name} now runs nowhere (muster policy --why ${shellWord(name)})`
-      : [],
-  )
+  const old = new Map(before.resources.map(one => [one.name, one]))
+  return after.resources.flatMap(({ name, on, promoted, disabled }) => {
+    const why = `(muster policy --why ${shellWord(name)})`
+    if (disabled || !old.get(name)?.on.length) return []
+    if (on.length === 0) return `${name} now runs nowhere ${why}`
+    return old.get(name)?.promoted && !promoted ? `${name} is now promoted nowhere ${why}` : []
+  })
+}
+
+/** An agent may set its promotion scores only later, so this is no unmet goal. */
+export function unpromoted(resource: string): Goal {
+  return (_, after) =>
+    membersIn(after, resource).flatMap(one =>
+      one.promotable && one.on.length > 0 && !one.promoted ? stateText(one, true) : [],
+    )
 }

@@ -58,9 +58,9 @@ test('crm_resource --clear --expired removes only what has ended, and only of th
 })
 
 test('an invalid lifetime changes nothing', async () => {
-  expect(await typed('resource ban web --lifetime 5m')).toMatchObject({
+  expect(await typed('resource ban web --lifetime soon')).toMatchObject({
     status: 4,
-    stderr: expect.stringContaining('PT30M'),
+    stderr: expect.stringContaining('such as 30m'),
   })
   expect(await typed('resource ban web --lifetime P99999Y')).toMatchObject({
     status: 1,
@@ -69,4 +69,12 @@ test('an invalid lifetime changes nothing', async () => {
   expect((await typed('resource clear web --lifetime PT1M')).status).toBe(4)
   expect((await crmResource('--ban -r web -u 300')).code).toBe(64)
   expect((await typed('cib export')).stdout).not.toContain('cli-ban')
+})
+
+test('a lifetime may have a plain unit', async () => {
+  const { difference } = JSON.parse((await typed('resource ban web --lifetime 30m --json')).stdout)
+  const end = Date.parse(
+    /\d{4}-[\d-]+[ T][\d:]+ ?(?:Z|[+-][\d:]+)/.exec(difference.join())[0].replace(' ', 'T').replace(' ', ''),
+  )
+  expect(Math.round((end - Date.now()) / 60_000)).toBe(30)
 })

@@ -1,13 +1,13 @@
 import { shellWord } from '../../core/shell.ts'
-import { readBoolean } from '../../formats/cib/data-types.ts'
+import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
 import { readDuration } from '../../formats/cib/dates.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { printableName, value } from '../../runtime/protocol/cib-requests.ts'
 import { type Ask, liveCib, type NodeRequest } from '../shared/live.ts'
 import * as changes from './actions.ts'
-import { type ChangeOptions, carryOut, cibChange, Misuse, timeoutMsOf } from './change.ts'
-import { banned, moved, started, stopped, stranded } from './goals.ts'
+import { type ChangeOptions, type CibChange, carryOut, cibChange, Misuse, timeoutMsOf } from './change.ts'
+import { banned, moved, started, stopped, stranded, unpromoted } from './goals.ts'
 
 // The commands that change resources, nodes and properties, or that fence. Each returns its exit code: 0 if the change is made, and 3 if
 // it is made, but `--wait` has found its goal unmet.
@@ -43,29 +43,39 @@ async function place(
   resource: string,
   host: string | undefined,
 ): Promise<number> {
-  const { promoted, lifetime } = options
-  if (lifetime !== undefined && !readDuration(lifetime))
-    throw new Misuse(`--lifetime: ${lifetime} is not a duration of ISO 8601, such as PT30M or P1D`)
+  const { promoted } = options
+  const lifetime = options.lifetime === undefined ? undefined : isoDuration(options.lifetime)
   const target = { resource, node: host && (await nameFor(node, options, host)), promoted }
   const change = {
     ...cibChange({ ...edit, action, ...target, lifetime }),
     unmet: (action === 'move' ? moved : banned)(target),
     warnings: stranded,
-    hint: `A location constraint ${lifetime === undefined ? 'remains' : `applies for ${lifetime}, or`} until: muster resource clear ${shellWord(resource)}`,
+    hint: `A location constraint ${lifetime === undefined ? 'remains' : `applies for ${options.lifetime}, or`} until: muster resource clear ${shellWord(resource)}`,
   }
-  return carryOut(node, change, options)
+  return revise(node, change, options)
+}
+
+function isoDuration(text: string): string {
+  if (readDuration(text)) return text
+  const ms = /^\d+[a-z]+$/.test(text) ? readMs(text) : null
+  if (!ms || ms < 1000) throw new Misuse(`--lifetime: ${text} is not a duration such as 30m, 2h or P1D`)
+  return `PT${Math.round(ms / 1000)}S`
 }
 
 export function clear(node: Ask, options: ChangeOptions, resource: string, on?: string): Promise<number> {
-  return carryOut(node, cibChange({ ...edit, action: 'clear', resource, node: on }), options)
+  return revise(node, cibChange({ ...edit, action: 'clear', resource, node: on }), options)
 }
 
 export function enable(node: Ask, options: ChangeOptions, resource: string): Promise<number> {
-  return carryOut(node, { ...cibChange({ ...edit, action: 'enable', resource }), unmet: started(resource) }, options)
+  return revise(
+    node,
+    { ...cibChange({ ...edit, action: 'enable', resource }), unmet: started(resource), warnings: unpromoted(resource) },
+    options,
+  )
 }
 
 export function disable(node: Ask, options: ChangeOptions, resource: string): Promise<number> {
-  return carryOut(node, { ...cibChange({ ...edit, action: 'disable', resource }), unmet: stopped(resource) }, options)
+  return revise(node, { ...cibChange({ ...edit, action: 'disable', resource }), unmet: stopped(resource) }, options)
 }
 
 /** A restart always waits, and the resource may come back on another node. */
@@ -91,8 +101,12 @@ export function setMeta(node: Ask, options: ValueOptions, resource: string, pair
   return setValues(node, options, { ...edit, action: 'meta', resource, values: valuesOf(pairs) })
 }
 
-async function setValues(node: Ask, options: ValueOptions, request: NodeRequest): Promise<number> {
-  return (await import('./configure/revise.ts')).reviseOnNode(node, cibChange(request), options)
+function setValues(node: Ask, options: ValueOptions, request: NodeRequest): Promise<number> {
+  return revise(node, cibChange(request), options)
+}
+
+async function revise(node: Ask, change: CibChange, options: ValueOptions): Promise<number> {
+  return (await import('./configure/revise.ts')).reviseOnNode(node, change, options)
 }
 
 export async function cleanup(node: Ask, options: ScopeOptions, resource?: string, on = options.node): Promise<number> {
@@ -113,11 +127,16 @@ export async function confirmRole(
 }
 
 export async function standby(node: Ask, options: ChangeOptions, name: string): Promise<number> {
-  return carryOut(node, changes.standby(await nameFor(node, options, name), true), options)
+  return revise(node, changes.standby(await nameFor(node, options, name)), options)
 }
 
-export function online(node: Ask, options: ChangeOptions, name: string): Promise<number> {
-  return carryOut(node, changes.standby(name, false), options)
+export async function online(node: Ask, options: ChangeOptions, name: string): Promise<number> {
+  return revise(node, await changes.online(node, name), options)
+}
+
+/** Stops the resources in their order while the cluster has quorum, and then the daemons. */
+export function stopAll(node: Ask, options: ChangeOptions): Promise<number> {
+  return revise(node, changes.stopAll(timeoutMsOf(options)), options)
 }
 
 export function setAttributes(
@@ -138,7 +157,7 @@ export function setProperties(node: Ask, options: ValueOptions, pairs: readonly 
 }
 
 export function beginMaintenance(node: Ask, options: ScopeOptions): Promise<number> {
-  return carryOut(
+  return revise(
     node,
     cibChange({ ...edit, action: 'maintenance-on', node: options.node, resource: options.resource }),
     options,
@@ -146,7 +165,7 @@ export function beginMaintenance(node: Ask, options: ScopeOptions): Promise<numb
 }
 
 export function endMaintenance(node: Ask, options: ScopeOptions): Promise<number> {
-  return carryOut(
+  return revise(
     node,
     cibChange({ ...edit, action: 'maintenance-off', node: options.node, resource: options.resource }),
     options,

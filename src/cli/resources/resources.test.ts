@@ -64,6 +64,9 @@ describe('the commands for resources', () => {
     quorate: true,
     settled: true,
     ring: '1.5',
+    epoch: 0,
+    maintenance: false,
+    fencing: true,
     nodes: [],
     resources: [],
     tickets: {},
@@ -77,12 +80,13 @@ describe('the commands for resources', () => {
     })
     expect(await asking({ ...status, quorate: false }, 'resource', '--json')).toMatchObject({ status: 2 })
   })
-  test.each([
-    [['node', 'standby', 'beta'], { do: 'resources-standby', node: 'beta', on: true }],
-    [['node', 'online', 'beta'], { do: 'resources-standby', node: 'beta', on: false }],
-    [['resource', 'cleanup', 'web'], { do: 'resources-cleanup', resource: 'web' }],
-  ])('%j is asked of the node', async (args, request) => {
-    expect(await asking({ done: true }, ...args)).toMatchObject({ status: 0, stdout: 'done\n', asked: [request] })
+  test('a cleanup is asked of the node', async () => {
+    const asked = [{ do: 'resources-cleanup', resource: 'web' }]
+    expect(await asking({ done: true }, 'resource', 'cleanup', 'web')).toMatchObject({
+      status: 0,
+      stdout: 'done\n',
+      asked,
+    })
   })
   test('a replacement is asked of the node, after its preview', async () => {
     const request = { do: 'cib-replace', cib: expect.stringContaining('<cib>') }

@@ -8,6 +8,11 @@ export const installedFiles = {
   cib: 'etc/muster/cib.xml',
 } as const
 
+export function filesBelow(root: string): Record<keyof typeof installedFiles, string> {
+  const { conf, key, cib } = installedFiles
+  return { conf: path.join(root, conf), key: path.join(root, key), cib: path.join(root, cib) }
+}
+
 /** The key of the satellites, with which none of them can join the ring. */
 export const satelliteKeyFile = 'etc/muster/satellite.key'
 
@@ -67,4 +72,14 @@ function backUp(file: string): string {
   while (exists(`${file}.~${number}~`)) number++
   fs.linkSync(file, `${file}.~${number}~`)
   return `${file}.~${number}~`
+}
+
+/** The units of corosync and Pacemaker that start at the next boot. A masked unit is a link to /dev/null. */
+export function enabledRivals(root: string): string[] {
+  const units = path.join(root, 'etc/systemd/system')
+  const isMasked = (unit: string): boolean =>
+    fs.statSync(path.join(units, unit), { throwIfNoEntry: false })?.isCharacterDevice() === true
+  return ['corosync.service', 'pacemaker.service'].filter(
+    unit => exists(path.join(units, 'multi-user.target.wants', unit)) && !isMasked(unit),
+  )
 }

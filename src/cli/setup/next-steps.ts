@@ -72,6 +72,14 @@ export function stepsToRemove(conf: CorosyncConf, removed: NodeConf, origin: Ori
   ]
 }
 
+/** A node accepts the old key until its peers use the new one. */
+export function stepsToChangeKey({ nodes }: CorosyncConf, origin: Origin): Step[] {
+  return [
+    ...copyStep(copies(origin, nodes, origin.edited)),
+    { text: 'With all nodes online, reload them', commands: nodes.map(node => on(origin, node, 'muster reload')) },
+  ]
+}
+
 /** The other satellites need not know of it. With `isFirst`, the ring nodes do not serve satellites yet. */
 export function stepsToAddSatellite(
   { nodes }: CorosyncConf,

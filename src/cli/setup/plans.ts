@@ -17,13 +17,15 @@ import type { Reader } from '../../formats/totem-crypto.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { systemFolders } from '../../runtime/control/state-folder.ts'
 import { admit } from '../../runtime/resources/admission.ts'
+import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { localNodeOf } from '../shared/daemon.ts'
 import { membersOf } from '../shared/load-cib.ts'
-import { type Draft, exists, installedFiles, satelliteKeyFile } from './files.ts'
+import { type Draft, exists, filesBelow, installedFiles, satelliteKeyFile } from './files.ts'
 import {
   type Step,
   stepsToAdd,
   stepsToAddSatellite,
+  stepsToChangeKey,
   stepsToRemove,
   stepsToRemoveSatellite,
   stepsToStart,
@@ -81,9 +83,7 @@ export async function changedCluster(
   word: string,
 ): Promise<Plan> {
   const files = filesBelow(root)
-  if (!exists(files.conf)) throw new WrongRequest(`there is no ${files.conf}; run this on a node, or give --root`)
-  const { conf: before, text, diagnostics } = await loadCorosyncConf(files.conf, 'Muster')
-  if (!before) throw new WrongRequest(`${files.conf} is invalid\n${renderDiagnostics(diagnostics, files.conf, text)}`)
+  const { conf: before, text } = await presentConf(files.conf)
   const ofSatellite =
     change === 'add'
       ? undefined
@@ -129,9 +129,32 @@ export async function changedCluster(
   }
 }
 
-function filesBelow(root: string): Record<keyof typeof installedFiles, string> {
-  const { conf, key, cib } = installedFiles
-  return { conf: path.join(root, conf), key: path.join(root, key), cib: path.join(root, cib) }
+/** Replaces the ring's key. Throws `WrongRequest`. */
+export async function newKey(root: string): Promise<Pick<Plan, 'drafts' | 'steps'>> {
+  const { conf } = await presentConf(filesBelow(root).conf)
+  const key = path.relative('/', conf.totem.keyfile ?? `/${installedFiles.key}`)
+  const knet = usableKnet(conf)
+  if (!knet)
+    throw new WrongRequest(
+      'a ring without knet takes a new key in three restarts; see "Encrypt the ring" in the manual',
+    )
+  if (!exists(path.join(root, key)) || conf.knet?.key !== undefined)
+    throw new WrongRequest(`the ring does not use a key in /${key}`)
+  if (conf.satellites && !conf.satellites.keyfile)
+    throw new WrongRequest("the satellites share the ring's key; give them a `keyfile` of their own first")
+  const origin = { root, local: localOf(root, conf.nodes), files: [key], edited: [key] }
+  // Without a mode, the file keeps its own, and a link to it stays.
+  return {
+    drafts: [{ file: path.join(root, key), content: randomBytes(keyBytes) }],
+    steps: stepsToChangeKey(conf, origin),
+  }
+}
+
+async function presentConf(file: string): Promise<{ readonly conf: CorosyncConf; readonly text: string }> {
+  if (!exists(file)) throw new WrongRequest(`there is no ${file}; run this on a node, or give --root`)
+  const { conf, text, diagnostics } = await loadCorosyncConf(file, 'Muster')
+  if (!conf) throw new WrongRequest(`${file} is invalid\n${renderDiagnostics(diagnostics, file, text)}`)
+  return { conf, text }
 }
 
 function validConf(text: string, file: string, reader: Reader): CorosyncConf {

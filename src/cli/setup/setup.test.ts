@@ -122,8 +122,8 @@ test('the first CIB follows the nodes and keeps its comments, and the key stays'
   await setup('remove d')
   expect([read(cib), read(key)]).toEqual([commented, before])
   expect(await setup('remove cc')).toMatchObject({
-    status: 4,
-    stderr: expect.stringContaining('there is no node cc'),
+    status: 0,
+    stdout: expect.stringContaining('No change: the files have no node or satellite'),
   })
 })
 
@@ -177,4 +177,35 @@ test('satellites are added and removed, and every other line of the file stays',
     `${unversioned(before)}\nsatellites {\n  highest_nodeid: 102\n  keyfile: /etc/muster/satellite.key\n}\n`,
     firstCib,
   ])
+})
+
+test.each([three, 'add d=192.0.2.4', 'add --satellite s=192.0.2.9', 'remove c'])(
+  'setup %s can be repeated',
+  async line => {
+    const { setup, read, files } = machine()
+    if (line !== three) await setup(three)
+    expect(JSON.parse((await setup(`${line} --json`)).stdout).changed).toBe(true)
+    const before = files().map(read)
+    const { status, stdout } = await setup(`${line} --json`)
+    expect([status, JSON.parse(stdout).changed, files().map(read)]).toEqual([0, false, before])
+  },
+)
+
+test('a new cluster is refused beside an enabled corosync, until that is masked', async () => {
+  const { setup, at } = machine({ 'etc/systemd/system/multi-user.target.wants/corosync.service': '' })
+  expect(await setup(three)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('mask --now corosync.service'),
+  })
+  fs.symlinkSync('/dev/null', at('etc/systemd/system/corosync.service'))
+  expect((await setup(three)).status).toBe(0)
+})
+
+test('a new key is as private as the old one, and no other file changes', async () => {
+  const { setup, read, at } = machine()
+  await setup(three)
+  const before = [conf, key].map(read)
+  expect((await setup('key')).stdout).toContain('ssh root@192.0.2.3 muster reload')
+  expect([read(conf), read(`${key}.~1~`)]).toEqual(before)
+  expect([read(key) === before[1], read(key).length, fs.statSync(at(key)).mode & 0o777]).toEqual([false, 256, 0o600])
 })

@@ -1,23 +1,27 @@
 import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { ConfFinding } from '../../advise/corosync/finding.ts'
+import { parseNode } from '../../advise/setup/new-node.ts'
 import { type Review, reviewOf } from '../../advise/setup/review.ts'
 import { listNodes } from '../../client/index.ts'
 import { shellWord } from '../../core/shell.ts'
 import { clearProgress } from '../../explore-runner/explore-models.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { shown } from '../../formats/value-kinds.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { listed, wrapped } from '../../report/check-text.ts'
 import { systemFolders } from '../../runtime/control/state-folder.ts'
 import { whyNotOneStep } from '../../runtime/resources/nodelist-steps.ts'
+import { asLines, type OutputOptions, printResult } from '../shared/output.ts'
 import { refuse } from '../shared/refuse.ts'
-import { exists, writeAll } from './files.ts'
+import { enabledRivals, exists, writeAll } from './files.ts'
 import { stepsText } from './next-steps.ts'
-import { changedCluster, newCluster, type Plan } from './plans.ts'
+import { changedCluster, newCluster, newKey, type Plan } from './plans.ts'
+import { hasCluster, hasNode, lacksNode } from './repeats.ts'
 
 const answerMs = 5000
 
-interface SetupOptions {
+interface SetupOptions extends OutputOptions {
   readonly name?: string
   readonly satellite?: boolean
   readonly root: string
@@ -26,24 +30,44 @@ interface SetupOptions {
 }
 
 export function create(nodes: readonly string[], options: SetupOptions): Promise<number> {
-  return setUp(options, root => {
+  const { name = 'muster', force } = options
+  return setUp(options, async root => {
     if (nodes.length === 0) throw new WrongRequest('name the nodes, as in: muster setup alpha=192.0.2.1 beta=192.0.2.2')
-    return newCluster(root, options.name ?? 'muster', nodes)
+    const rivals = force ? [] : enabledRivals(root)
+    if (rivals.length > 0)
+      return declined(
+        `${listed(rivals)} would start at the next boot, with these files. Run systemctl mask --now ${rivals.join(' ')}`,
+      )
+    if (!force && (await hasCluster(root, name, nodes.map(parseNode))))
+      return unchanged(options, 'the files have this cluster')
+    return carryOut(newCluster(root, name, nodes), options)
   })
 }
 
 export function add(node: string, options: SetupOptions): Promise<number> {
-  return setUp(options, root => changedCluster(root, options.satellite ? 'add satellite' : 'add', node))
+  return setUp(options, async root =>
+    (await hasNode(root, parseNode(node), options.satellite === true))
+      ? unchanged(options, `the files have ${node}`)
+      : carryOut(await changedCluster(root, options.satellite ? 'add satellite' : 'add', node), options),
+  )
 }
 
 export function remove(name: string, options: SetupOptions): Promise<number> {
-  return setUp(options, root => changedCluster(root, 'remove', name))
+  return setUp(options, async root =>
+    (await lacksNode(root, name))
+      ? unchanged(options, `the files have no node or satellite ${shown(name)}`)
+      : carryOut(await changedCluster(root, 'remove', name), options),
+  )
 }
 
-/** Drafts the files, checks them, and only then writes them. It contacts no other machine. */
-async function setUp(options: SetupOptions, planOf: (root: string) => Plan | Promise<Plan>): Promise<number> {
+export function changeKey(_: undefined, options: SetupOptions): Promise<number> {
+  return setUp(options, async root => write(await newKey(root), options))
+}
+
+/** Each command drafts the files, checks them, and only then writes them. It contacts no other machine. */
+async function setUp(options: SetupOptions, command: (root: string) => Promise<number>): Promise<number> {
   try {
-    return await carryOut(await planOf(path.resolve(options.root)), options)
+    return await command(path.resolve(options.root))
   } catch (error) {
     if (error instanceof WrongRequest) return refuse(error.message)
     const { code, syscall, message } = error as NodeJS.ErrnoException
@@ -52,7 +76,8 @@ async function setUp(options: SetupOptions, planOf: (root: string) => Plan | Pro
   }
 }
 
-async function carryOut(plan: Plan, { root, force, dryRun }: SetupOptions): Promise<number> {
+async function carryOut(plan: Plan, options: SetupOptions): Promise<number> {
+  const { root, force, dryRun, json } = options
   const taken = plan.before ? [] : plan.drafts.map(one => one.file).filter(exists)
   if (taken.length > 0 && !force)
     return declined(
@@ -65,12 +90,27 @@ async function carryOut(plan: Plan, { root, force, dryRun }: SetupOptions): Prom
   const known = plan.before && review.problems.length > 0 ? (await reviewOf(plan.before)).problems : []
   clearProgress()
   const fresh = review.problems.filter(one => !known.some(({ property }) => property === one.property))
-  if (plan.before || dryRun) process.stdout.write(`${plan.preview}\n`)
-  print(reviewText(plan, review))
+  const notes = reviewText(plan, review)
+  if (!json) process.stdout.write(asLines([...(plan.before || dryRun ? [plan.preview] : []), ...notes, '']))
   if (fresh.length > 0 && !force)
     return declined(`the change causes ${listed(fresh.map(one => one.property))}; correct the file, or give --force`)
-  if (dryRun) print(['', 'Dry run: nothing was written.'])
-  else print(['', ...writeAll(plan.drafts), '', 'Next, on this machine:', ...stepsText(plan.steps)])
+  return write(plan, options, notes)
+}
+
+function write(
+  { drafts, steps }: Pick<Plan, 'drafts' | 'steps'>,
+  options: SetupOptions,
+  notes: readonly string[] = [],
+): number {
+  const lines = options.dryRun
+    ? ['Dry run: nothing was written.']
+    : [...writeAll(drafts), '', 'Next, on this machine:', ...stepsText(steps)]
+  printResult(options, { changed: true, files: drafts.map(one => one.file), notes, steps }, asLines(lines))
+  return 0
+}
+
+function unchanged(options: SetupOptions, why: string): number {
+  printResult(options, { changed: false, files: [], notes: [why], steps: [] }, `No change: ${why}.\n`)
   return 0
 }
 
@@ -112,8 +152,4 @@ function problemText({ severity, property, meaning, remedy }: ConfFinding): stri
 function declined(why: string): number {
   process.stderr.write(`muster: nothing was written: ${why}\n`)
   return 1
-}
-
-function print(lines: readonly string[]): void {
-  process.stdout.write(`${lines.join('\n')}\n`)
 }

@@ -20,7 +20,7 @@ import { basesIn, maxDefaultStates, timedRuns } from '../check/selection.ts'
 import { checkTraceFiles, type TraceOptions } from '../conform/traces.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
-interface Outcome {
+export interface Outcome {
   readonly status: 'ok' | 'FAILED' | 'skipped'
   readonly title: string
   /** Shown if it failed. */

@@ -35,7 +35,7 @@ export const grant: Action<{ readonly immediate?: boolean; readonly force?: bool
   const answer = await ask<Answer>({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })
   const needsForce = answer.result === 'NeedsForce'
   return needsForce
-    ? { answer, lines: [`${ticket}: not granted: ${grantWarning(ticket)}`], done: false }
+    ? { answer: { ...answer, changed: false }, lines: [`${ticket}: not granted: ${grantWarning(ticket)}`], done: false }
     : outcomeOf(ticket, answer)
 }
 
@@ -101,12 +101,14 @@ const resultMessages: Readonly<Record<string, string>> = {
   Redirect: 'not done: the owner has changed or does not answer',
 }
 
+const withoutEffect = ['Idle', 'Overgrant', 'NoSite', 'MembersUnsettled', 'SitesMissing', 'Redirect']
 const unchangedMembers =
   'nothing was changed: the members are already those of booth.conf. To replace lost ones, first edit it and restart this member'
 
 /** Renders a `Result` of the spec as a message. */
-export function outcomeOf(ticket: string, answer: Answer): Outcome {
-  const { result, owner, cause, unchanged } = answer
+export function outcomeOf(ticket: string, given: Answer): Outcome {
+  const { result, owner, cause, unchanged } = given
+  const answer = { ...given, changed: !unchanged && !cause && !withoutEffect.includes(result) }
   if (unchanged) return { answer, lines: [`${ticket}: ${unchangedMembers}`], done: true }
   const line = `${ticket}: ${resultMessages[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`
   return { answer, lines: [line], done: ['Success', 'Idle', 'Released', 'HoldEnded'].includes(result) }

@@ -13,7 +13,7 @@ export const replicate: Action<{ readonly dryRun?: boolean; readonly force?: boo
     ...(one.outcome === 'Failed' ? [] : one.lines.map(line => `  ${line}`)),
   ])
   return {
-    answer,
+    answer: { ...answer, changed: !dryRun && answer.sites.some(one => succeeded(one) && one.lines.length > 0) },
     lines: [...lines, ...answer.notes.map(note => `note: ${note}`)],
     done: answer.sites.every(succeeded),
   }

@@ -117,7 +117,7 @@ function currentNode(root: Element, placement: Placement): string {
   if (node !== undefined && more.length === 0) return node
   const role = placement.promoted ? 'promoted' : 'active'
   const is = node === undefined ? `not ${role}` : `${role} on several nodes`
-  throw new WrongRequest(`${placement.resource} is ${is}: name a node with --node`)
+  throw new WrongRequest(`${placement.resource} is ${is}: name a node`)
 }
 
 export function activeNodes(root: Element, { resource, promoted }: Placement): readonly string[] {

@@ -90,6 +90,13 @@ export function withoutConstraint(root: Element, id: string): Element {
 }
 
 /** The ids of the fence devices. */
+export function withoutAlert(root: Element, id: string): Element {
+  return withSection(root, 'alerts', all => {
+    if (!all.some(one => idOf(one) === id)) unknownName('alert', id, all.map(idOf))
+    return all.filter(one => idOf(one) !== id)
+  })
+}
+
 export function devicesIn(root: Element): string[] {
   const resources = within(root, 'configuration', 'resources')
   const isDevice = ({ attributes }: Element): boolean => attributes.class === 'stonith'

@@ -68,6 +68,10 @@ export const operatorVerbs = {
   'resources-wait': { timeout },
   /** Answers when the resource is active again. The restart continues if the client disconnects. */
   'resources-restart': { resource: printableName, node, timeout, dryRun: optional(flag) },
+  /** Shuts down the daemons of all members. It is refused while a resource is active. A dry run checks only the other conditions. */
+  'resources-stop-all': { dryRun: optional(flag) },
+  /** Calls an alert's agent on this node for each recipient, and answers when all calls have ended. */
+  'alert-test': { alert: printableName },
   agents: {},
   'agent-metadata': {
     standard: printableName,

@@ -53,22 +53,23 @@ export interface RequestsOptions {
   readonly consent?: Consent
   /** Called with each new CIB, before it is sent. */
   readonly beforeChange?: (next: Cluster) => void
-  /** The notes of the node's other services for the status. */
-  readonly notes?: () => readonly string[]
   /** The nodes that corosync.conf currently lists. */
   readonly members: () => readonly Member[]
 }
 
 export type Result = { readonly done: true } | Refused
 type CleanupRequest = Extract<Request, { readonly do: 'resources-cleanup' }>
-export type ClusterRequest = ResourceRequest | CleanupRequest | Extract<Request, { readonly do: 'resources-fail' }>
+export type ClusterRequest =
+  | Exclude<ResourceRequest, { readonly do: 'resources' }>
+  | CleanupRequest
+  | Extract<Request, { readonly do: 'resources-fail' }>
 type TicketRequest = Extract<ResourceRequest, { readonly do: 'resources-ticket' }>
 
 const unconfirmed = 'the request was not confirmed by all members, and may still take effect: check, and try again'
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
 export function createRequests(
-  { node, state, members, patience, checkCost, consent, beforeChange, notes }: RequestsOptions,
+  { node, state, members, patience, checkCost, consent, beforeChange }: RequestsOptions,
   context: ResourceContext,
 ): Requests {
   const { cluster, sendSignal, system } = context
@@ -229,10 +230,6 @@ export function createRequests(
 
   function ask(request: ClusterRequest): Json | Promise<Json> {
     switch (request.do) {
-      case 'resources': {
-        const status = resourcesStatus(node, state())
-        return (status ? { ...status, notes: [...(notes?.() ?? []), ...status.notes] } : null) as unknown as Json
-      }
       case 'resources-configure':
         return replace(request.cib)
       case 'resources-cleanup':

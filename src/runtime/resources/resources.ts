@@ -20,7 +20,7 @@ import type { AgentSystem } from './agents/program.ts'
 import { printable } from './agents/results.ts'
 import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
-import { alerting } from './alerts/alerts.ts'
+import { alerting, alertRequests } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { attributeRequests } from './attributes.ts'
 import { authorityLog } from './authority.ts'
@@ -86,8 +86,14 @@ interface ResourcesOptions extends RequestsOptions {
   readonly starts?: number
   /** Without it, no change of the CIB is acknowledged. */
   readonly disk?: Disk
+  /** The notes of the node's other services for the status. */
+  readonly notes?: () => readonly string[]
   /** Ends the daemon. */
   readonly stop: () => void
+  /** Shuts the daemon down, as SIGTERM does. */
+  readonly leave?: () => void
+  /** The node joins in standby. */
+  readonly standby?: boolean | undefined
   readonly sendSignal: (signal: Named) => void
   readonly system?: System & AgentSystem
   readonly executor: Executor
@@ -127,7 +133,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const consent: Consent = (next, epoch) => tickets.consent(next, epoch)
   const devices = unassignedNotes(context)
   const notes = (): string[] => [...(options.notes?.() ?? []), ...devices.notes()]
-  const requests = createRequests({ ...options, notes, consent, beforeChange: attributes.revealFor }, context)
+  const requests = createRequests({ ...options, consent, beforeChange: attributes.revealFor }, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const tickets = ticketRequests(options, context, requests.order)
@@ -145,7 +151,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const stopTicking = every(clock, tick, () =>
     sendSignal(dated(clock, now => rec({ kind: 'Clock', now: seconds(now) }))),
   )
-  let released = false
+  let [released, entersStandby] = [false, options.standby]
   // Unless it is shutting down already, a node is released because it was fenced.
   let onRelease = (): void => clock.soon(options.stop)
 
@@ -161,9 +167,18 @@ export function createResources(options: ResourcesOptions): Resources {
         for (const text of options.storedCost?.((signal as Loaded).cluster.cib) ?? [])
           log('cib', `the stored CIB is costly: ${text}`, 'warning')
       }),
+    // An update that precedes the first status report counts in the first plan.
+    Regular: () => {
+      if (entersStandby) attributes.setOwn('standby', 'on')
+      entersStandby = false
+    },
     ReadClock: () => sendSignal(dated(clock, now => rec({ kind: 'ClockRead', reading: localTime(now) }))),
     [tags.ApplyRequest]: signal => {
       const { order, from } = signal as ApplyRequest
+      if (order.kind === 'StopAll') {
+        log('leaving', `${nameIn(cluster(), from)} has asked all nodes to stop`)
+        options.leave?.()
+      }
       if (order.kind === tags.RequestShutdown && from !== node.self)
         log('leaving', `${nameIn(cluster(), from)} has asked to shut down`)
     },
@@ -174,6 +189,7 @@ export function createResources(options: ResourcesOptions): Resources {
       log('ticket', `the lease of ticket ${printable((signal as LeaseExpired).ticket)} has expired`, 'warning'),
   }
 
+  const alerted = { self: node.self, cluster, document: () => configurationOf(cluster())?.document }
   const reports: readonly Listener[] = [
     currentCib(options.folder, context, requests.editor.current),
     ticketStops(records, context, inherited.probes),
@@ -187,14 +203,7 @@ export function createResources(options: ResourcesOptions): Resources {
     authorityLog(node, state, log),
     introductionLog(node, state, log),
     nodelistLog(text => log('nodelist', text)),
-    alerting({
-      self: node.self,
-      clock,
-      cluster,
-      satellites: () => machineState(node, state(), 'RemoteNodes'),
-      document: () => configurationOf(cluster())?.document,
-      send: alerts.send,
-    }),
+    alerting({ ...alerted, clock, satellites: () => machineState(node, state(), 'RemoteNodes'), send: alerts.send }),
   ]
 
   const handlers = {
@@ -207,6 +216,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...cibHandlers(requests.editor, options),
     ...siteRequests(options),
     ...agentRequests(executor),
+    ...alertRequests(alerted, alerts),
     ...attributes.requests,
     ...manual.requests,
     ...confirmations.requests,

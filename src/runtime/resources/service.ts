@@ -25,6 +25,8 @@ export interface ResourceServiceOptions {
   readonly folder: string
   /** The control socket, if it is not in `folder`. */
   readonly control?: string
+  /** The node joins in standby. */
+  readonly standby?: boolean | undefined
   /** Without it, agents are processes of this machine. */
   readonly agents?: AgentSystem
   /** Without it, plans are computed on this machine's processors. */
@@ -42,6 +44,7 @@ export function resourceService(
     control = controlPath(folder),
     agents = realAgents,
     planner,
+    standby,
     checkCost = checkPlanCost,
   }: ResourceServiceOptions,
   members: () => readonly Member[],
@@ -95,6 +98,8 @@ export function resourceService(
     disk,
     starts: incarnation,
     stop: daemon.stop,
+    leave: daemon.leave,
+    standby,
     withTools,
   })
   // An agent may start within the handler of its signal, so the expectation comes first.

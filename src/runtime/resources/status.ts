@@ -120,7 +120,8 @@ function statusOf(node: Node, state: NodeState, controller: ControllerState): Sh
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const options = optionsOf(cib)
-  const hosts = unpackNodes(cib, options).items
+  const scheduled = withTransientAttributes(replica.cluster, controller.attributes).cib
+  const hosts = unpackNodes(scheduled, options).items
   const attributes = shownAttributes(replica.cluster, attributesOf(node, state))
   const satellites = satellitesOf(replica.cluster).items
   const remote = new Set(satellites.map(nameOf))
@@ -128,7 +129,6 @@ function statusOf(node: Node, state: NodeState, controller: ControllerState): Sh
   // Between two rings the controller has the new ring, and the quorum of the old one.
   const decided = phase === 'Waiting' ? quorumReport(node, state)?.verdict : undefined
   const versions = [...versionNotes(node, state), ...wantedCibNotes(node, state)]
-  const scheduled = withTransientAttributes(replica.cluster, controller.attributes).cib
   const healthAt = (at: number): Pick<NodeStatus, 'health'> => {
     const health = healthOf(scheduled, at)
     return health ? { health } : {}

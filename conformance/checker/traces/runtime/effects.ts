@@ -46,8 +46,8 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   'that a start or promotion has waited for its permission': [
     'BeginCall',
   ],
-  'that an edit has waited for its turn': [
-    'EditDecided',
+  'that an edit has waited for its turn, and has not relied on a dropped CIB': [
+    'EditDecided', 'EpochsDropped',
   ],
   'the watchdog device': [
     'ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved',

@@ -19,7 +19,7 @@ const exitCodes: readonly (readonly string[])[] = [
   ['`explain` with files', 'something is reported', '', 'nothing was found', ''],
   ['`conform`', 'accepted', 'rejected', 'undetermined', ''],
   ['`cluster`, `node run`, `run`', 'success', 'rejected, or a node halted', 'undetermined, or a timeout', ''],
-  ['`setup`', 'written', 'refused: a file exists, or the check found a problem', '', ''],
+  ['`setup`', 'written, or unchanged', 'refused: other files exist, or the check found a problem', '', ''],
   ['`status`', 'no problem, or a ticket member', 'no quorum', 'another problem', ''],
   ['`resource status`', 'no problem', 'a problem', 'no quorum', '`--wait` has timed out'],
   ['`quorum status`', 'quorum', '', 'no quorum', ''],

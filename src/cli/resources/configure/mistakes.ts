@@ -2,7 +2,7 @@ import { ignoredAmong } from '../../../advise/cib/ignored.ts'
 import type { AgentMetadata } from '../../../formats/cib/agent-metadata.ts'
 import { byKey, type CibObject, keyOf, objectsOf } from '../../../formats/cib/crm/objects.ts'
 import { readMs } from '../../../formats/cib/data-types.ts'
-import { operationOptions } from '../../../formats/cib/option-names.ts'
+import { metaOptions, operationOptions } from '../../../formats/cib/option-names.ts'
 import { descendants } from '../../../formats/cib/text/elements.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
@@ -56,6 +56,7 @@ function checkerOf(root: Element, agents: Agents): (one: CibObject) => Promise<M
     const given = [...lineage(one), ...template].flatMap(holder => parametersOf(document, holder))
     const all = [
       ...unknownParameters(parametersOf(document, one), agent, metadata),
+      ...parametersAsMeta(one, agent, metadata),
       ...missingParameters(one, given, agent, metadata),
     ]
     return all.map(({ at, message }) => ({ at, message: `${idOf(one)}: ${message}` }))
@@ -110,6 +111,16 @@ function unknownParameters(pairs: readonly Element[], agent: string, { parameter
     : ofShellLibrary
   const known = [...parameters.map(one => one.name), ...common]
   return pairs.flatMap(at => unknown(at, `${agent} has no parameter`, [at.attributes.name], known))
+}
+
+function parametersAsMeta(primitive: Element, agent: string, { parameters }: Declared): Mistake[] {
+  const pairs = childrenOf(primitive, 'meta_attributes').flatMap(set => childrenOf(set, 'nvpair'))
+  return pairs
+    .filter(({ attributes: { name = '' } }) => !metaOptions.has(name) && parameters.some(one => one.name === name))
+    .map(at => ({
+      at,
+      message: `${at.attributes.name} is a parameter of ${agent}, and no meta-attribute; use muster resource set`,
+    }))
 }
 
 function missingParameters(at: Element, pairs: readonly Element[], agent: string, { parameters }: Declared): Mistake[] {

@@ -1,5 +1,6 @@
 // The commands that create and delete single objects. Their operands are words of crmsh's syntax, and go through its parser.
 
+import { counted } from '../../../core/lists.ts'
 import type { CibObject } from '../../../formats/cib/crm/objects.ts'
 import { readDefinition } from '../../../formats/cib/crm/read.ts'
 import { reconciled } from '../../../formats/cib/crm/reconcile.ts'
@@ -12,6 +13,7 @@ import * as edits from '../../../policy/edits/structure.ts'
 import type { Edit } from '../../../policy/edits/tree.ts'
 import { value } from '../../../runtime/protocol/cib-requests.ts'
 import type { Ask } from '../../shared/live.ts'
+import { printResult } from '../../shared/output.ts'
 import { Misuse } from '../change.ts'
 import { Agents } from './agents.ts'
 import { withSuggestedOperations } from './operations.ts'
@@ -152,6 +154,21 @@ export const unconstrain: Command<[string[]]> = (node, options, ids) =>
 function levelOf(text: string): number {
   if (!/^[1-9]$/.test(text)) throw new Misuse(`expected a level from 1 to 9, found ${text}`)
   return Number(text)
+}
+
+export const createAlert: Command<[string, string, string[]]> = (node, options, id, path, settings) => {
+  if (!path.startsWith('/')) throw new Misuse(`the path of an alert agent must be absolute, found ${path}`)
+  const alert = definedBy('alert', id, path, ...settings)
+  return revise(node, { summary: `create alert ${id}`, edit: root => edits.withObject(root, alert) }, options)
+}
+
+export const removeAlert: Command<[string]> = (node, options, id) =>
+  revise(node, { summary: `delete alert ${id}`, edit: root => edits.withoutAlert(root, id) }, options)
+
+export const testAlert: Command<[string]> = async (node, options, id) => {
+  const { calls } = await node<{ readonly calls: number }>({ do: 'alert-test', alert: id })
+  printResult(options, { done: true, calls }, `${id} has succeeded on this node, in ${counted(calls, 'call')}\n`)
+  return 0
 }
 
 export const createLevel: Command<[string, string, string[]]> = (node, options, target, level, listed) => {

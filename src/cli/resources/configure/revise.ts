@@ -9,7 +9,15 @@ import { type Edit, idOf } from '../../../policy/edits/tree.ts'
 import { heldBackByTickets } from '../../../policy/held-by-tickets.ts'
 import { isRefusal, Refusal } from '../../../runtime/control/control.ts'
 import { type Ask, cibIn, type NodeRequest, Unreachable } from '../../shared/live.ts'
-import { type Change, type ChangeResult, carryOut, cibChange, type Revised, timeoutMsOf } from '../change.ts'
+import {
+  type Change,
+  type ChangeResult,
+  type CibChange,
+  carryOut,
+  cibChange,
+  type Revised,
+  timeoutMsOf,
+} from '../change.ts'
 import { started, stranded } from '../goals.ts'
 import { stopsFor, unstoppable, whyNotStopped } from './deleting.ts'
 import {
@@ -140,7 +148,7 @@ function unlessStale(error: unknown): undefined {
 /** Makes a change that the node computes from a request. The guards check its preview. */
 export async function reviseOnNode(
   node: Ask,
-  { preview, ...change }: ReturnType<typeof cibChange>,
+  { preview, besides = [], ...change }: CibChange,
   options: GuardOptions,
   needsConsent = false,
 ): Promise<number> {
@@ -163,5 +171,7 @@ export async function reviseOnNode(
     const made = await change.make(node)
     return warnings.length > 0 ? { ...made, warnings: [...(made.warnings ?? []), ...warnings] } : made
   }
-  return carryOut(node, { ...change, make, revised: revisedBetween(draft.before, draft.after) }, options)
+  const { changed, difference, deleted } = revisedBetween(draft.before, draft.after)
+  const revised = { changed: changed || besides.length > 0, difference: [...difference, ...besides], deleted }
+  return carryOut(node, { ...change, make, revised }, options)
 }

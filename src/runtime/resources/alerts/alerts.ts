@@ -13,6 +13,7 @@ import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { Document } from '../../../policy/document.ts'
+import type { Handlers } from '../../daemon/service.ts'
 import type { Listener } from '../../groups/listeners.ts'
 import type { Clock } from '../../host/clock.ts'
 import { entryIn, nameIn } from '../cluster.ts'
@@ -103,4 +104,25 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
     },
   }
   return { handlerFor: kind => signalHandlers[kind] }
+}
+
+/** Answers `alert-test` with an event of this node that no real change has. */
+export function alertRequests(
+  { self, cluster, document }: Pick<AlertsOptions, 'self' | 'cluster' | 'document'>,
+  { test }: AlertSender,
+): Handlers {
+  return {
+    'alert-test': async ({ alert: id }) => {
+      const now = document()
+      const alerts = (now ? alertsOf(now) : []).filter(one => one.id === id)
+      if (alerts.length === 0) return { error: `there is no enabled alert ${id}`, code: 'not-found' }
+      const failures = await test(alerts, {
+        kind: 'node',
+        node: nameIn(cluster(), self),
+        nodeid: self,
+        desc: 'testing this alert',
+      })
+      return failures.length > 0 ? { error: failures.join('\n') } : { done: true, calls: alerts.length }
+    },
+  }
 }

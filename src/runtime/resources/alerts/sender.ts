@@ -11,6 +11,8 @@ import type { AlertEvent } from './events.ts'
 /** Runs alert agents. Nothing in the cluster waits for them, and their failures are only logged. */
 export interface AlertSender {
   readonly send: (alerts: readonly Alert[], event: AlertEvent) => void
+  /** Calls each alert, whatever it selects, and returns the failures. */
+  readonly test: (alerts: readonly Alert[], event: AlertEvent) => Promise<string[]>
   /** Waits up to `closeGraceMs` for the pending alerts, and cancels the rest. */
   readonly close: () => Promise<void>
 }
@@ -43,8 +45,9 @@ export function createAlertSender(
       : new Date(at).toISOString()
   }
 
-  async function call(alert: Alert, event: AlertEvent, at: number): Promise<void> {
-    if (!path.isAbsolute(alert.path)) return log(`${alert.id}: its path "${alert.path}" is not absolute`)
+  /** Returns the failure, if there is one. */
+  async function call(alert: Alert, event: AlertEvent, at: number): Promise<string | undefined> {
+    if (!path.isAbsolute(alert.path)) return `${alert.id}: its path "${alert.path}" is not absolute`
     const control = {
       system,
       until: system.clock.now() + alert.timeout,
@@ -73,7 +76,7 @@ export function createAlertSender(
       { ...control, conceal },
     )
     const { code, reason } = resultOf(outcome, alert.path, alert.timeout, exit => exit)
-    if (code !== 0) log(`${alert.id}: ${reason ?? `${alert.path} failed with ${code}`}`)
+    return code === 0 ? undefined : `${alert.id}: ${reason ?? `${alert.path} failed with ${code}`}`
   }
 
   return {
@@ -86,10 +89,17 @@ export function createAlertSender(
           continue
         }
         const sent = withSlot(() => call(alert, numbered, at))
+          .then(failure => void (failure && log(failure)))
           .catch((error: Error) => log(`${alert.id}: it was not called: ${error.message}`))
           .finally(() => pending.delete(sent))
         pending.add(sent)
       }
+    },
+    test: async (alerts, event) => {
+      const calls = alerts.map(alert =>
+        withSlot(() => call(alert, { ...event, node_sequence: ++sequence }, system.clock.wall())),
+      )
+      return (await Promise.all(calls)).flatMap(failure => failure ?? [])
     },
     close: async () => {
       const cancel = system.clock.after(closeGraceMs, () => closing.abort())

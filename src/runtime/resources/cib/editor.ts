@@ -1,6 +1,7 @@
+import { type EpochsDropped, type Fit, fitOf } from '../../../../gen/cluster/edit-turns.ts'
 import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/messages.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
-import { type Rec, rec, setOf } from '../../../core/value.ts'
+import { List, type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { keepingLabels } from '../../../policy/edits/authorship.ts'
@@ -22,7 +23,6 @@ import { replacementOf } from '../replacement.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { passGuards, type Strictness } from './guards.ts'
 import { reloadsBetween } from './reloads.ts'
-import { shownEpochs } from './shown-epochs.ts'
 import { editTurns } from './turns.ts'
 
 /** `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
@@ -92,9 +92,9 @@ export function createEditor(
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
-  const epochs = shownEpochs()
+  const dropped: EpochsDropped[] = []
   const turns = editTurns(node.self, clock)
-  const configuration = () => epochs.show(machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration)
+  const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration
   let queue: Promise<unknown> = Promise.resolve()
   let count = 0
   const [metadataOf, abilitiesOf] = [agentMetadata(executor), readingMetadata(executor)]
@@ -156,10 +156,10 @@ export function createEditor(
     return { ...made, warnings }
   }
 
-  /** The epoch that a request names, unless the change is known to fit this CIB. */
-  function doubtedEpoch(now: Configuration, { epoch, stillApplies }: EditRequest): number | undefined {
-    if (epoch === undefined || (epoch === epochOf(now) && !epochs.isReused(epoch))) return undefined
-    return stillApplies?.(exported(now)) ? undefined : epoch
+  /** The basis is compared only if the epoch does not decide, because that takes time. */
+  function fitIn(now: Configuration, { epoch = -1, stillApplies }: EditRequest): Fit {
+    const judge = (hasSameBasis: boolean): Fit => fitOf(epoch, epochOf(now), new List(dropped), hasSameBasis)
+    return epoch < 0 || judge(false) === 'Applies' ? 'Applies' : judge(stillApplies?.(exported(now)) === true)
   }
 
   /** An empty change passes the turn on to a node that waits for it. */
@@ -173,11 +173,8 @@ export function createEditor(
     await turns.take()
     const before = configuration()
     const epoch = epochOf(before)
-    const expected = doubtedEpoch(before, request)
-    // If the epochs differ, this node's CIB may be the outdated one. An empty change is sent through the ring to find that out.
-    const outdated = (expected ?? epoch) !== epoch
-    // The client may have read the dropped CIB of this epoch. A new epoch lets it read the present one, and tell them apart.
-    const isAmbiguous = expected === epoch
+    const fit = fitIn(before, request)
+    const [outdated, isAmbiguous] = [fit === 'Outdated', fit === 'Ambiguous']
     const proposal = outdated ? unchanged : isAmbiguous ? renumbered(before.cluster) : await prepare(before, request)
     if ('error' in proposal) return withoutChange(request, proposal)
     const refusal = 'cluster' in proposal ? await consent?.(proposal.cluster, epoch) : undefined
@@ -224,7 +221,8 @@ export function createEditor(
   }
 
   return {
-    handlerFor: turns.handlerFor,
+    handlerFor: kind =>
+      kind === 'EpochsDropped' ? signal => void dropped.push(signal as EpochsDropped) : turns.handlerFor(kind),
     configuration,
     current: () => exported(configuration()),
     preview: async request => {

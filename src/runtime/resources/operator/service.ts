@@ -1,10 +1,13 @@
 import type { ControllerState } from '../../../../gen/cluster/controller.ts'
+import { knowsAuthority } from '../../../../gen/cluster/previous-release.ts'
+import { watchdogSettingsOf } from '../../../../gen/cluster/watchdog.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { defaultWaitMs } from '../../protocol/operator-requests.ts'
 import { entryIn } from '../cluster.ts'
 import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
+import { abridgedList } from '../remote/dispatch.ts'
 import type { Requests, RequestsOptions } from '../requests.ts'
 import { isIdle, type ResourcesStatus, resourcesStatus } from '../status.ts'
 import { withStatus } from '../status-xml.ts'
@@ -19,11 +22,11 @@ interface OperatorRequests {
   readonly close: () => void
 }
 
-/** Handles the requests `resources-edit`, `resources-wait` and `resources-restart`. */
+/** Handles the requests `resources-edit`, `resources-wait`, `resources-restart` and `resources-stop-all`. */
 export function operatorRequests(
   { node, state }: RequestsOptions,
   { cluster, system, log }: ResourceContext,
-  { editor }: Requests,
+  { editor, order }: Requests,
 ): OperatorRequests {
   const restarts = new Map<string, Promise<unknown>>()
   let [leaving, closed] = [false, false]
@@ -44,6 +47,14 @@ export function operatorRequests(
     'resources-edit': ({ dryRun, ...command }) =>
       (dryRun ? editor.preview : editor.edit)(editRequestOf(command, context.withStatus, seconds(system.clock))),
     'resources-wait': ({ timeout = defaultWaitMs }) => idle(context, timeout),
+    'resources-stop-all': ({ dryRun }) => {
+      const error = whyNotStopAll(
+        context.status(),
+        machineState(node, state(), 'Controller') as ControllerState,
+        dryRun,
+      )
+      return error !== undefined ? { error } : dryRun ? { done: true } : order('StopAll', {})
+    },
     'resources-restart': async ({ resource, node: named, timeout = defaultWaitMs, dryRun }) => {
       const placement = { resource, node: named && (entryIn(cluster(), Number(named))?.name ?? named) }
       if (dryRun) return editor.preview(stopRequestOf(placement, context.withStatus))
@@ -66,4 +77,15 @@ export function operatorRequests(
       closed = true
     },
   }
+}
+
+function whyNotStopAll(status: ResourcesStatus, { replica }: ControllerState, isEarly = false): string | undefined {
+  const { resources, maintenance, protocol } = status
+  if (protocol !== undefined && !knowsAuthority(protocol))
+    return 'a member has an earlier release; stop each node by itself'
+  if (maintenance) return 'the cluster stops nothing in maintenance mode'
+  if (watchdogSettingsOf(replica.cluster).timeout !== 0)
+    return 'the watchdog may reset the last nodes; set stonith-watchdog-timeout=0 until the cluster runs again'
+  const left = resources.filter(one => one.on.length > 0 && (!isEarly || one.unmanaged || one.blocked))
+  return left.length > 0 ? `these resources do not stop: ${abridgedList(left.map(one => one.name))}` : undefined
 }
