@@ -2494,13 +2494,12 @@ function recallPromise(x: TicketWork): void {
     if (owned !== null) {
       if (!x.asked(127, !isOver(x, owned))) return // the owner's lease may be an earlier one
       if (!x.asked(128, state.held !== null || isSteady(x, owner))) return // the owner may rely on a hold
-      promise(
-        x,
-        owner,
-        owned,
-        Math.max(
-          leaseOf(x, owner, config.expire),
-          int(x.left('spec/ticket/lease.mu:291:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:291:62'),
+      promise(x, owner, owned, leaseOf(x, owner, config.expire))
+      x.arm(
+        expires,
+        delay(
+          Math.max(x.left('spec/ticket/lease.mu:293:25', expires), x.left('spec/ticket/lease.mu:293:40', restartWait)),
+          'spec/ticket/lease.mu:293:5',
         ),
       )
       markComplete(x)
@@ -3779,10 +3778,10 @@ const sitesOfTicket: readonly Site[] = [
   /* 126 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 289, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
   /* 127 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 289, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
   /* 128 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 290, column: 10, text: 'held != None or isSteady(owner)', reason: 'the owner may rely on a hold' },
-  /* 129 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 296, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 130 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 297, column: 8, text: 'storedPromise != longPromise()' },
-  /* 131 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 297, column: 41, text: 'storedPromise := None', field: 'storedPromise' },
-  /* 132 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 298, column: 10, text: 'storedPromise == longPromise()', reason: 'the successor of a floating member would not know of the promise' },
+  /* 129 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 298, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 130 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 299, column: 8, text: 'storedPromise != longPromise()' },
+  /* 131 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 299, column: 41, text: 'storedPromise := None', field: 'storedPromise' },
+  /* 132 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 300, column: 10, text: 'storedPromise == longPromise()', reason: 'the successor of a floating member would not know of the promise' },
   /* 133 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 68, column: 10, text: 'requested is Some(it)', reason: 'no change waits' },
   /* 134 */ { kind: 'when', file: 'spec/ticket/stop-time.mu', line: 69, column: 10, text: 'not active or phase == Leader and isCovered()', reason: 'another site could take over too early' },
   /* 135 */ { kind: 'assign', file: 'spec/ticket/stop-time.mu', line: 70, column: 5, text: 'allowed := Some(joined(allowed, it))', field: 'allowed' },

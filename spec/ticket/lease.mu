@@ -288,7 +288,9 @@ part of Ticket {
     when promisee() is Some(owner) and isBlank() else "this member has forgotten nothing, or knows of no owner"
     when termOwnedSinceStart(owner) is Some(owned) and not isOver(owned) else "the owner's lease may be an earlier one"
     when held != None or isSteady(owner) else "the owner may rely on a hold"
-    promise(owner, owned, max(leaseOf(owner, config.expire), left(restartWait) - stopTimeOf(owner)))
+    promise(owner, owned, leaseOf(owner, config.expire))
+    // The rest of the wait is not stored, because each restart adds its own.
+    arm expires for max(left(expires), left(restartWait))
     markComplete()
   }
 

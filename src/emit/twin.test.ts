@@ -72,7 +72,11 @@ function configs(machine: AnyMachine): fc.Arbitrary<Record<string, unknown>> {
   const required = machine.config.filter(field => !field.optional).map(field => field.name)
   return optional.length === 0
     ? fc.record(Object.fromEntries(fields))
-    : fc.record(Object.fromEntries(fields), { requiredKeys: required })
+    : fc.oneof(
+        { weight: 3, arbitrary: fc.record(Object.fromEntries(fields), { requiredKeys: required }) },
+        // Arbitrary values of many settings hardly ever meet all conditions together.
+        fc.record(Object.fromEntries(fields.filter(([name]) => required.includes(name)))),
+      )
 }
 
 /** The result of one step, or its runtime error, as text that can be compared. */

@@ -1,9 +1,10 @@
 /// The rules of revokes, releases, bids and floating members. The scenarios play the other members, the site and `Candidacy`.
 
 use ticket/bids: Offer
-use ticket/messages: AskStatus, MyIndex, RequestVote, VoteFor, Heartbeat, Update, Revoke, Ack, Forward, Forwarded,
-  Answered, Declined, WriteTicket, DrainTicket, Delegate, RevokeCompleted, HandedOver, MayExit, CheckEligibility,
-  Renewing
+use ticket/messages: LongPromise, AskStatus, MyIndex, RequestVote, VoteFor, Heartbeat, Update, Revoke, Ack, Forward,
+  Forwarded, Answered, Declined, WriteTicket, DrainTicket, Delegate, RevokeCompleted, HandedOver, MayExit,
+  CheckEligibility, Renewing
+use ticket/members/signals: Electorate, ElectorateChanged, KnownPeer
 use ticket/models/scripted: ScriptedBidder, ScriptedFloater
 use ticket/scenarios/election-rules: ack, beat, grants, vote
 
@@ -175,6 +176,34 @@ scenario "a restarted owner reacquires to watch the stop only if its cluster ans
   fire hold at 1
   run SiteReported(NodeShutDown) at 1
   expect emitted(MayExit) == [MayExit] and sent(VoteFor) == []
+}
+
+const longerPromise: LongPromise? = Some(LongPromise(length: 300s, held: None))
+fn knowingOwner(): Electorate =
+  Electorate(
+    version: 1,
+    voters: { 1, 2, 3 },
+    sites: { 1, 2 },
+    candidates: { 1, 2 },
+    basis: Shared,
+    incarnation: 1,
+    peers: {
+      2: KnownPeer(
+        incarnation: 1,
+        hasList: true,
+        expire: 100s,
+        acquireAfter: 20s,
+        hasOtherUnit: false,
+        ownedTerm: Some(3)
+      )
+    }
+  )
+
+scenario "each move of a floating member leaves the stored promise as long as it was" on ScriptedFloater {
+  run Resume(term: 3, revoked: false, revoking: false, validFor: 0s, inUse: true, promise: longerPromise) at 1
+  run ElectorateChanged(electorate: knowingOwner()) at 1
+  forge Update(3, 90s) from 2 to 1
+  expect 1.complete and 1.promisedFor == 300s
 }
 
 scenario "a floating member is silent until it has its predecessor's lease, and renews that first" on ScriptedFloater {

@@ -25,6 +25,7 @@ const force = [
   'accept names that look mistyped, missing parameters, and agents that this node lacks',
 ] as const
 const noStop = ['--no-stop', 'delete unmanaged and blocked resources too, and do not wait for any stop'] as const
+const unbinding = ['--allow-delete', 'let a resource run without its ticket, without asking'] as const
 const showSecrets = ['--show-secrets', 'do not mask passwords'] as const
 const score = ['--score <score>', 'an integer, INFINITY or -INFINITY (default: INFINITY)'] as const
 const id = ['--id <id>', 'its name (default: made from the operands)'] as const
@@ -131,7 +132,7 @@ export const resourceActions: readonly Verb[] = [
       'ungroup <group>',
       'delete a group and its constraints, but keep its members',
       'muster resource ungroup site',
-    ),
+    ).option(...unbinding),
   ),
   change(
     'clone',
@@ -150,7 +151,7 @@ export const resourceActions: readonly Verb[] = [
       'unclone <resource>',
       'delete a clone and its constraints, but keep the resource',
       'muster resource unclone ping',
-    ),
+    ).option(...unbinding),
   ),
 ]
 
@@ -256,7 +257,9 @@ export const constraint: Noun = new Noun('constraint', 'list, create and delete 
     ),
     change(
       'unconstrain',
-      new Verb('delete <constraint...>', 'delete constraints', 'muster constraint delete site-prefers-alpha'),
+      new Verb('delete <constraint...>', 'delete constraints', 'muster constraint delete site-prefers-alpha').option(
+        ...unbinding,
+      ),
     ),
   ],
 })

@@ -15,9 +15,11 @@ export const list: Action = async (_operands, _options, ask) => {
   return { answer, lines, done: true }
 }
 
-function leaseText({ leader, expires, manual, heldBy }: TicketStatus): string {
+/** The other members wait for the owner's stop time too. */
+function leaseText({ leader, expires, manual, heldBy, state }: TicketStatus): string {
   if (leader === null || !expires || manual || heldBy) return ''
-  return `; the lease ends in ${Math.max(0, Math.round((expires - Date.now()) / 1000))} s, unless it is renewed`
+  const left = `${Math.max(0, Math.round((expires - Date.now()) / 1000))} s`
+  return `; ${state === 'Leader' ? `the lease ends in ${left}` : `the lease and the stop time end in ${left}`}, unless ${state === 'Leader' ? 'it' : 'the lease'} is renewed`
 }
 
 function siteText({ granted, standby, managedBy, uncertain }: SiteTicket): string {

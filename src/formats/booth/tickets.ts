@@ -130,7 +130,7 @@ export function timingError(ticket: TicketConf): (Problem & { readonly at: Span;
   return {
     at,
     message:
-      `boothd does not start: ${name} tries ${retries + 1} times for ${formatTime(timeout)} s each, which is not less than ` +
+      `boothd does not start: ${name} tries ${retries + 1} times for ${timeout / 1000} s each, which is not less than ` +
       `${spelt}, ${formatTime(interval)} s`.replaceAll('ms s', ' ms'),
     hint: whole > 0 ? `timeout = ${formatTime(whole)}, or ${other}` : other,
   }

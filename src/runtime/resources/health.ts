@@ -1,5 +1,8 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Request } from '../../../gen/cluster/fencer.ts'
+import { dependencies, dependents } from '../../../gen/cluster/ticket-loss.ts'
+import type { Cib } from '../../../gen/policy/cib.ts'
+import { promoted } from '../../../gen/policy/state.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -78,6 +81,7 @@ export function problemsOf(node: Node, state: NodeState, status: ShownStatus, lo
         unsharedFailures(controller, node.self).map(one => one.name),
       ),
       ...resourceTexts(status),
+      ...listed('Active without their tickets, perhaps beside another site', frozenIn(cluster.cib, status)),
     ],
     disk: [...disks].flatMap(([id, condition]) =>
       condition === 'slow' ? [] : sickDiskText(nameIn(cluster, id), condition),
@@ -157,6 +161,16 @@ function resourceTexts({ resources }: ShownStatus): readonly string[] {
       names(hasFailed.filter(one => one.promotable && one.on.length > 0 && !one.promoted)),
     ),
   ]
+}
+
+function frozenIn(cib: Cib, { resources }: ShownStatus): readonly string[] {
+  return dependencies(cib).items.flatMap(one => {
+    if (one.loss !== 'freeze' || cib.tickets.has(one.ticket)) return []
+    const names = dependents(cib, one)
+    return resources.flatMap(({ name, on, promoted: above }) =>
+      names.has(name) && (one.role === promoted ? above : on.length > 0) ? name : [],
+    )
+  })
 }
 
 function listed(title: string, names: readonly string[]): readonly string[] {

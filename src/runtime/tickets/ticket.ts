@@ -265,7 +265,13 @@ export function serveTicket(
     grant,
     consent,
     confirmSiteOff: async () => {
-      const { leader, members } = status()
+      const { leader, members, state, granted } = status()
+      if (state === 'Leader' && !granted)
+        return {
+          result: 'Refused',
+          cause:
+            'this site waits for an answer, and knows of no hold. If the other site is off, use muster ticket grant --immediate',
+        }
       if (leader !== null && members && !members.silent.includes(leader))
         return {
           result: 'Refused',

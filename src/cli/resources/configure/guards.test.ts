@@ -76,3 +76,16 @@ test('without a terminal, a text removes neither all constraints nor the need fo
   await done(`cib apply ${saved(placed)} --allow-delete`)
   await refused(`cib apply ${saved(bare)}`, 'this would remove all constraints')
 })
+
+test('a ticket constraint goes only with consent, and a resource that freezes without its ticket is a problem', async () => {
+  await done('resource create shop ocf:muster:Trial --wait')
+  const { stderr } = await typed('constraint ticket shop east --id needs --loss-policy freeze --wait')
+  expect(stderr).toContain('warning: shop can run at two sites: loss-policy=freeze')
+  expect(await typed('resource status')).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('Active without their tickets'),
+  })
+  await refused('constraint delete needs', 'this would let shop run without the ticket east')
+  await done('constraint delete needs --allow-delete --wait')
+  await done('resource status')
+})

@@ -75,11 +75,14 @@ export function mistakeLines(mistakes: readonly Mistake[], file?: string): strin
   )
 }
 
-/** What a text or a rollback takes away without naming it. Each loss completes the sentence "this would …". */
-export function lossesOf({ before, after }: Pick<Draft, 'before' | 'after'>): string[] {
+/**
+ * What needs the operator's consent. Each loss completes the sentence "this would …". A command that `isNamed` says what it deletes, but
+ * even then a resource without its ticket starts at every site.
+ */
+export function lossesOf({ before, after }: Pick<Draft, 'before' | 'after'>, isNamed = false): string[] {
   if (after === before) return []
-  const deleted = deletedResources(before, after)
-  const emptied = emptiedSections(before, after, deleted).map(one => `all ${one}`)
+  const deleted = isNamed ? [] : deletedResources(before, after)
+  const emptied = isNamed ? [] : emptiedSections(before, after, deleted).map(one => `all ${one}`)
   const unbound = lostTicketConstraints(before, after)
   return [
     deleted.length > 0 ? `delete ${deleted.join(', ')}` : [],

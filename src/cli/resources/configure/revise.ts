@@ -72,7 +72,7 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
   const after = fitted(edit(before), before)
   await passGuards({ node, before, after, file }, options)
   const revised = revisedBetween(before, after)
-  const losses = needsConsent ? lossesOf({ before, after }) : []
+  const losses = lossesOf({ before, after }, !needsConsent)
   const request: NodeRequest = { do: 'cib-patch', patch: patchBetween(before, after), summary }
 
   async function make(): Promise<ChangeResult> {

@@ -15,6 +15,7 @@ import { deletionWarnings } from '../safeguards.ts'
 import { type AbilitiesOf, unassignedDevices, unassignedText } from '../topology.ts'
 import { lostBanWarnings } from './changes.ts'
 import { enabledUnits } from './enabled-units.ts'
+import { overlapWarnings } from './overlap-warnings.ts'
 import { repeatedValueWarnings } from './unique-values.ts'
 
 /** The settings of a request that decide what the guards refuse. */
@@ -63,6 +64,7 @@ const guards: readonly Guard[] = [
   },
   { find: ({ before, after, executor }) => enabledUnits(before, after, executor), refuses: always },
   { find: newUnassignedDevices, refuses: always },
+  { find: ({ before, after }) => overlapWarnings(before, after) },
   { find: ({ controller, after }) => deletionWarnings(controller, after) },
   { find: ({ root, result, request }) => (request.whole ? lostBanWarnings(root, result) : []) },
   { find: ({ before, after, isChanged }) => unfencingWarnings(before, after, isChanged) },
