@@ -170,21 +170,30 @@ export function withEntry(history: List<HistoryEntry>, entry: HistoryEntry): Lis
 
 /**
  * Adds an edit to the log, and trims the history, in which routine edits do not count. The newest entry is kept whatever its size, so
- * the last edit can always be undone.
+ * the last edit can always be undone. Without `knowsRoutine`, all edits are alike: a member of release 0.7.0 must get the same log.
  */
-export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
+export function withEditLogged(
+  log: EditLog,
+  origin: NodeId,
+  edit: Edit,
+  epoch: number,
+  knowsRoutine: boolean,
+): EditLog {
+  const newest = HistoryEntry$({ epoch, origin, remark: edit.remark })
   let history: List<HistoryEntry> = List.of<HistoryEntry>()
   let bytes: number = 0
   let counted: number = 0
-  for (const entry of withEntry(log.history, HistoryEntry$({ epoch, origin, remark: edit.remark })).items) {
+  for (const entry of (knowsRoutine
+    ? withEntry(log.history, newest)
+    : concat(List.of<HistoryEntry>(newest), log.history)).items) {
     if (size(history) !== 0) {
-      bytes = int(bytes + entry.remark.bytes, '67:33')
+      bytes = int(bytes + entry.remark.bytes, '68:33')
     }
     if (counted < longestHistory && bytes <= mostHistoryBytes) {
       history = append(history, entry)
     }
-    if (!isRoutine(entry)) {
-      counted = int(counted + 1, '69:42')
+    if (!(knowsRoutine && isRoutine(entry))) {
+      counted = int(counted + 1, '70:61')
     }
   }
   return EditLog$({

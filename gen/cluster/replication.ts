@@ -2368,7 +2368,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
     x,
     alter(redefining(x, itemAt(results, 0, '404:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
-      edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
+      edits: withEditLogged(before2.edits, origin, edit, next(x).epoch, knowsAuthority(state.protocol)),
     }),
   )
   return true
