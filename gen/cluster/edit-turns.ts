@@ -68,7 +68,7 @@ export function withoutThoseAhead(waiting: List<NodeId>, node: NodeId): List<Nod
 }
 
 /**
- * Judges an edit that a client has made for the epoch `read`. With `hasSameBasis`, only values of agents have changed since then, and
+ * Checks an edit that a client has made for the epoch `read`. With `hasSameBasis`, only values of agents have changed since then, and
  * none that the edit touches.
  */
 export function fitOf(read: number, present: number, dropped: List<EpochsDropped>, hasSameBasis: boolean): Fit {

@@ -27,7 +27,7 @@ signal EpochsDropped(after: int, through: int)
 /// configuration, so the CIB gets a new epoch, by which it can tell the two apart.
 type Fit = Applies | Outdated | Ambiguous
 
-/// Judges an edit that a client has made for the epoch `read`. With `hasSameBasis`, only values of agents have changed since then, and
+/// Checks an edit that a client has made for the epoch `read`. With `hasSameBasis`, only values of agents have changed since then, and
 /// none that the edit touches.
 fn fitOf(read: int, present: int, dropped: list<EpochsDropped>, hasSameBasis: bool): Fit =
   if hasSameBasis then Applies

@@ -27,7 +27,7 @@ mutant ForgetsItsPromise of Ticket on TicketRegistryReboot {
 /// A heartbeat carries the remainder of the lease, as boothd's does. A follower that misses the update then promises a shorter lease
 /// than the owner has.
 mutant TellsWhatIsLeft of Ticket on TicketRegistryReboot {
-  change `let valid = if promisesFullLease() then config.expire + stopTime() else left(expires)` to `let valid = left(expires)`
+  change `if promisesFullLease() then config.expire + stopTime() else left(expires)` to `left(expires)`
   change `promise(peer, theirs, leaseOf(peer, validFor))` to `promise(peer, theirs, validFor)`
   caught by oneOwner
 }

@@ -4,7 +4,7 @@ export interface OutputOptions {
 
 /** Prints a command's result: `fields` with `--json`, and otherwise `text`. `output.schema.json` describes the fields. */
 export function printResult({ json }: OutputOptions, fields: object, text: string): void {
-  process.stdout.write(json ? `${JSON.stringify(fields, null, 2)}\n` : text)
+  if (json || text !== '') process.stdout.write(json ? `${JSON.stringify(fields, null, 2)}\n` : text)
 }
 
 export function asLines(lines: readonly string[]): string {
