@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 90
     # The peers are Debian 12's, and the live suites create namespaces and mounts.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 1g
     steps:
       # The test of the rolling upgrade builds the previous release.

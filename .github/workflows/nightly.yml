@@ -18,7 +18,7 @@ jobs:
       matrix:
         share: [1, 2, 3, 4, 5, 6]
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 4g
     steps:
       # The tests of upgrades build earlier releases.

@@ -26,8 +26,8 @@ async function deliveries(bytes: number, messages: number): Promise<number> {
   const message = benchMessage(bytes)
   const pump = (total: number): number => {
     const [began, end] = [process.cpuUsage(), got + 3 * total]
-    for (let sent = 0; got < end; ) {
-      for (answer = 'Ok'; answer === 'Ok' && sent < total; ) {
+    for (let sent = 0; got < end;) {
+      for (answer = 'Ok'; answer === 'Ok' && sent < total;) {
         sim.signal(1, message)
         if (answer === 'Ok') sent++
         if (sent % 64 === 0) break

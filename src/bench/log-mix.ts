@@ -65,7 +65,7 @@ const mixes: Readonly<Record<Mix, readonly (readonly [number, Line])[]>> = {
 export function* routine(mix: Mix, host: string, bytes: number): Generator<string> {
   const lines = mixes[mix].flatMap(([share, line]) => Array<Line>(share).fill(line))
   let n = 0
-  for (let size = 0; size < bytes; ) {
+  for (let size = 0; size < bytes;) {
     const date = new Date(Date.UTC(2026, 11, 1) + (size / bytes) * 20 * 86_400_000).toISOString()
     const time = `Dec ${date.slice(8, 10)} ${date.slice(11, 19)}`
     const piece = Array.from({ length: 101 }, () => `${time} ${lines[(++n * 37) % lines.length]?.(host, n)}\n`).join('')

@@ -126,13 +126,4 @@ export interface Left {
 }
 
 export type ViewsEvent =
-  | NodesChanged
-  | QuorumTold
-  | ViewInstalled
-  | Blocked
-  | Evicted
-  | ViewMessage
-  | Unsent
-  | Left
-  | Slow
-  | Dropped
+  NodesChanged | QuorumTold | ViewInstalled | Blocked | Evicted | ViewMessage | Unsent | Left | Slow | Dropped

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Evs } from '../../gen/totem/evs.ts'
 import { recordOf } from '../emit/testing/arbitrary.ts'
@@ -22,16 +22,16 @@ const codec = jsonCodec(machines)
 const messages = fc.oneof(...[...shapes.values()].map(shape => recordOf(shape))) as fc.Arbitrary<never>
 
 describe('the codec of a spec', () => {
-  test('reads what it writes', () => {
-    fc.assert(fc.property(messages, message => key(codec.decode(codec.encode(message))) === key(message)))
+  test('reads what it writes', async () => {
+    await fc.assert(fc.property(messages, message => key(codec.decode(codec.encode(message))) === key(message)))
   })
 
-  test('decodes damaged bytes to a well-typed message, or rejects them', () => {
+  test('decodes damaged bytes to a well-typed message, or rejects them', async () => {
     const damage = fc.oneof(
       fc.uint8Array({ maxLength: 3 }),
       fc.json({ maxDepth: 1 }).map(text => Buffer.from(text)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(messages, fc.nat(), fc.nat(2), damage, (message, place, gone, put) => {
         const bytes = [...codec.encode(message)]
         let read: Named
@@ -77,8 +77,8 @@ describe('the codec of a spec', () => {
 })
 
 describe('a plain value', () => {
-  test('may be the value itself, or its JSON', () => {
-    fc.assert(
+  test('may be the value itself, or its JSON', async () => {
+    await fc.assert(
       fc.property(messages, message => {
         const shape = shapeOf(shapes, message)
         return [message, encode(shape, message)].every(given => key(fromPlain(shape, given, '')) === key(message))
@@ -91,8 +91,8 @@ describe('a plain value', () => {
     expect(JSON.stringify(encode(put, made))).toBe('{"kind":"Put","level":1,"by":[["a",[1,2]]]}')
   })
 
-  test('fits its type, or is rejected with a path', () => {
-    fc.assert(
+  test('fits its type, or is rejected with a path', async () => {
+    await fc.assert(
       fc.property(fc.anything({ maxDepth: 3 }), by => {
         try {
           return misfit(put, fromPlain(put, { level: 0, by }, 'Put')) === undefined

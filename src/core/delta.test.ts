@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { StoredShape } from '../../gen/cluster/replication.ts'
 import { arbitraryOf } from '../emit/testing/arbitrary.ts'
@@ -42,8 +42,8 @@ const pairs = fc.oneof(
 const sent = (json: unknown): unknown => JSON.parse(JSON.stringify(json))
 
 describe('a delta', () => {
-  test('turns the old value into the new one, also as JSON', () => {
-    fc.assert(
+  test('turns the old value into the new one, also as JSON', async () => {
+    await fc.assert(
       fc.property(pairs, ({ shape, before, after }) => {
         const delta = sent(deltaOf(shape, before, after))
         expect(same(withDelta(shape, before, delta), after)).toBe(true)
@@ -53,9 +53,9 @@ describe('a delta', () => {
     )
   })
 
-  test('turns the old text into the new one, even if it cuts a character in two', () => {
+  test('turns the old text into the new one, even if it cuts a character in two', async () => {
     const texts = fc.string({ unit: fc.constantFrom('a', 'b.', '\n', '\u{1f600}', '\u{1f601}', 'cc'), maxLength: 40 })
-    fc.assert(
+    await fc.assert(
       fc.property(texts, texts, (before, after) => withDelta(text, before, sent(textDelta(before, after))) === after),
       { numRuns: usually(500) },
     )
@@ -68,8 +68,8 @@ describe('a delta', () => {
     expect(delta).toEqual([{ '=': { name: 'r-1', parent: null } }, [0, 5000]])
   })
 
-  test('that is damaged gives a well-typed value or none', () => {
-    fc.assert(
+  test('that is damaged gives a well-typed value or none', async () => {
+    await fc.assert(
       fc.property(pairs, fc.nat(), fc.jsonValue({ maxDepth: 2 }), ({ shape, before, after }, nth, junk) => {
         const whole = JSON.stringify(deltaOf(shape, before, after))
         let places = 0
@@ -102,9 +102,9 @@ describe('a delta', () => {
   })
 })
 
-test('two joined deltas of a text have the effect of both', () => {
+test('two joined deltas of a text have the effect of both', async () => {
   const lines = fc.array(fc.constantFrom('a\n', 'bb\n', 'c.', 'dd', 'e\n')).map(all => all.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, lines, (a, b, c) => {
       const joined = joinedTextDelta(textDelta(a, b), textDelta(b, c))
       expect(withDelta({ kind: 'text' }, a, joined)).toBe(c)

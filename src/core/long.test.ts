@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { appended, dropped, itemsOf, longOf, sizeOf } from './long.ts'
 import { append, drop, last, take } from './ops.ts'
@@ -16,7 +16,7 @@ const step = fc.record({
 })
 
 describe('a list', () => {
-  test('behaves like an array at any length, and is unchanged by derived lists', () => {
+  test('behaves like an array at any length, and is unchanged by derived lists', async () => {
     let longest = 0
     const run = (steps: readonly (typeof step extends fc.Arbitrary<infer T> ? T : never)[]) => {
       const lists: { list: List<number>; items: readonly number[] }[] = [{ list: List.of(), items: [] }]
@@ -47,7 +47,7 @@ describe('a list', () => {
         expect(key(list)).toBe(key(new List(items)))
       }
     }
-    fc.assert(fc.property(fc.array(step, { maxLength: 40 }), run), { numRuns: 1_000 })
+    await fc.assert(fc.property(fc.array(step, { maxLength: 40 }), run), { numRuns: 1_000 })
     expect(longest).toBeGreaterThan(300)
   })
   test('that is used as a queue retains few of the dropped items', () => {

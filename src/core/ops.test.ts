@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Breach } from './machine.ts'
 import * as ops from './ops.ts'
@@ -14,8 +14,8 @@ const map = fc.array(fc.tuple(item, item)).map(mapOf)
 const js = (s: SortedSet<number>) => new Set(s.items)
 
 describe('sets', () => {
-  test('union, difference, intersection and their predicates agree with JavaScript sets', () => {
-    fc.assert(
+  test('union, difference, intersection and their predicates agree with JavaScript sets', async () => {
+    await fc.assert(
       fc.property(set, set, (a, b) => {
         const [x, y] = [js(a), js(b)]
         expect(key(ops.union(a, b))).toBe(key(setOf([...x, ...y])))
@@ -35,8 +35,8 @@ describe('sets', () => {
 })
 
 describe('maps', () => {
-  test('put, merge and the choice of keys agree with JavaScript maps', () => {
-    fc.assert(
+  test('put, merge and the choice of keys agree with JavaScript maps', async () => {
+    await fc.assert(
       fc.property(map, map, item, item, set, (a, b, k, v, keys) => {
         const x = new Map(a)
         expect(key(ops.put(a, k, v))).toBe(key(mapOf(new Map(x).set(k, v))))
@@ -52,8 +52,8 @@ describe('maps', () => {
 })
 
 describe('lists', () => {
-  test('take and drop partition a list, and treat a negative count as 0', () => {
-    fc.assert(
+  test('take and drop partition a list, and treat a negative count as 0', async () => {
+    await fc.assert(
       fc.property(list, fc.integer({ min: -3, max: 30 }), (l, n) => {
         expect(key(ops.concat(ops.take(l, n), ops.drop(l, n)))).toBe(key(l))
         expect(ops.take(l, n).size).toBe(Math.max(0, Math.min(n, l.size)))
@@ -84,9 +84,9 @@ describe('numbers', () => {
   const { div, mod, int, range, nested, min, delay } = partialOps('x.mu')
   const safe = fc.maxSafeInteger()
 
-  test('div and mod round down, exactly, and never give -0', () => {
+  test('div and mod round down, exactly, and never give -0', async () => {
     const floor = (a: bigint, b: bigint) => a / b - (a % b !== 0n && a < 0n !== b < 0n ? 1n : 0n)
-    fc.assert(
+    await fc.assert(
       fc.property(
         safe,
         safe.filter(n => n !== 0),
@@ -100,10 +100,10 @@ describe('numbers', () => {
     )
   })
 
-  test('maxOf equals the maximum of the mapped list', () => {
+  test('maxOf equals the maximum of the mapped list', async () => {
     const { max, maxOf } = partialOps('x.mu')
     const numbers = fc.array(fc.integer(), { maxLength: 6 })
-    fc.assert(
+    await fc.assert(
       fc.property(numbers, numbers, (some, more) => {
         const all = [...some, ...more]
         const items = some.map(n => ({ n }))
@@ -114,8 +114,8 @@ describe('numbers', () => {
     )
   })
 
-  test('arithmetic is exact or throws', () => {
-    fc.assert(
+  test('arithmetic is exact or throws', async () => {
+    await fc.assert(
       fc.property(safe, safe, (a, b) => {
         for (const [made, exact] of [
           [a + b, BigInt(a) + BigInt(b)],

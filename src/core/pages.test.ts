@@ -1,14 +1,14 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { dropKeys, keepKeys, put } from './ops.ts'
 import { mapOf, same, setOf } from './value.ts'
 
 const first = Array.from({ length: 400 }, (_, i) => [1000 + 10 * i, 0] as const)
 
-test('a large map behaves like a Map under writes and deletes, and old versions are unchanged', () => {
+test('a large map behaves like a Map under writes and deletes, and old versions are unchanged', async () => {
   // Runs of neighbouring keys split pages, and empty them.
   const run = fc.record({ from: fc.nat(6000), count: fc.nat(200), by: fc.constantFrom(1, -1, 10), gone: fc.boolean() })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { maxLength: 12 }), runs => {
       let map = mapOf<number, number>(first)
       const twin = new Map<number, number>(first)

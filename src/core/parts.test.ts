@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { rounded } from './ops.ts'
 import { List } from './value.ts'
@@ -6,9 +6,9 @@ import { List } from './value.ts'
 /** Enough to be kept in parts. */
 const many = Array.from({ length: 2000 }, (_, i) => i)
 
-test('a long list behaves like an array under writes and appends, and old versions are unchanged', () => {
+test('a long list behaves like an array under writes and appends, and old versions are unchanged', async () => {
   const step = fc.record({ at: fc.nat(1999), item: fc.nat(), append: fc.boolean() })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), steps => {
       const lists = [new List<number>(many)]
       const arrays: number[][] = [many]

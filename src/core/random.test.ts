@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { random } from './random.ts'
 
@@ -19,8 +19,8 @@ test('the stream is pinned: a change would make every recorded seed mean somethi
   `)
 })
 
-test('between keeps its bounds and reaches both', () => {
-  fc.assert(
+test('between keeps its bounds and reaches both', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.integer({ min: -50, max: 50 }), fc.nat(3), (seed, least, width) => {
       const r = random(seed)
       const seen = new Set(Array.from({ length: 200 }, () => r.between(least, least + width)))

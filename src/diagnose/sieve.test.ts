@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { listener } from '../../conformance/checker/logs/listen.ts'
 import { routine } from '../bench/log-mix.ts'
@@ -66,7 +66,7 @@ test('every reader makes the same of a log with and without the sieve', async ()
     .map(([all, at]) => all.slice(at % all.length).slice(0, 40))
   const some = (lines: readonly string[]) => fc.array(fc.constantFrom(...lines), { minLength: 1, maxLength: 6 })
   const log = fc.array(fc.oneof(excerpt, some(noise), some(odd)), { minLength: 4, maxLength: 12 })
-  const same = fc.asyncProperty(log, fc.integer({ min: 200, max: 5_000 }), async (parts, size) => {
+  const same = fc.property(log, fc.integer({ min: 200, max: 5_000 }), async (parts, size) => {
     const text = parts.flat().join('\n')
     expect(await readings(() => sieved(cut(text, size), 0))).toEqual(await readings(() => cut(text, size)))
   })
@@ -82,7 +82,7 @@ test("the events in Muster's own log are kept", async () => {
 
 test('colours change no reading, with or without the sieve', async () => {
   const code = fc.constantFrom('\x1b[0;1;31m', '\x1b[K', '\x1b(B\x1b[m', '#033[0m', '\x1b]8;;file:///a\x07')
-  const same = fc.asyncProperty(fc.constantFrom(...recorded), code, fc.nat(200), async (all, colour, at) => {
+  const same = fc.property(fc.constantFrom(...recorded), code, fc.nat(200), async (all, colour, at) => {
     const lines = all.slice(0, 200)
     const coloured = lines.map(line => line && `${line.slice(0, at)}${colour}${line.slice(at)}`).join('\n')
     const wanted = await readings(() => cut(lines.join('\n'), 1_000))
@@ -111,7 +111,7 @@ test('the words that a pattern needs', () => {
   expect(requiredWords(/lost|\d+/)).toContain('')
 })
 
-test('the quick test passes whatever its pattern matches', () => {
+test('the quick test passes whatever its pattern matches', async () => {
   const atom = fc.constantFrom(
     'a',
     'ab',
@@ -131,7 +131,7 @@ test('the quick test passes whatever its pattern matches', () => {
     .map(one => one.join(''))
   const pattern = fc.array(part, { maxLength: 5 }).map(parts => new RegExp(parts.join('')))
   const line = fc.string({ unit: fc.constantFrom('a', 'b', '.'), maxLength: 8 })
-  fc.assert(
+  await fc.assert(
     fc.property(pattern, line, (one, text) => !one.test(text) || quickTest([one]).test(text)),
     { seed: 46, numRuns: 1_000 },
   )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   block,
@@ -33,7 +33,7 @@ test('a group with a line end inside always breaks', () => {
   expect(print(block(['x', 'y']))).toBe('{\n  x\n  y\n}\n')
 })
 
-test('no line is longer than the width unless a single word is', () => {
+test('no line is longer than the width unless a single word is', async () => {
   const doc: fc.Arbitrary<Doc> = fc.letrec<{ doc: Doc }>(tie => ({
     doc: fc.oneof(
       { depthSize: 'small' },
@@ -41,7 +41,7 @@ test('no line is longer than the width unless a single word is', () => {
       fc.array(tie('doc'), { maxLength: 4 }).map(items => bracketed('[', items, ']')),
     ),
   })).doc
-  fc.assert(
+  await fc.assert(
     fc.property(doc, one => {
       const text = print(one, 40)
       const brackets = (of: string) => of.replace(/[\s,]/g, '')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type AnyMachine, Breach, type Context, type Input, type MachineState, type Named } from '../core/machine.ts'
 import { key, setOf } from '../core/value.ts'
@@ -133,10 +133,10 @@ function inputOf(
 }
 
 /** The two machines accept the same configurations, and take the same steps from the same state. */
-function compare(made: AnyMachine, read: AnyMachine): { accepted: number; steps: number } {
+async function compare(made: AnyMachine, read: AnyMachine): { accepted: number; steps: number } {
   const seen = { accepted: 0, steps: 0 }
   const walk = fc.tuple(fc.integer({ min: 1, max: 4 }), configs(read), walks(read))
-  fc.assert(
+  await fc.assert(
     fc.property(walk, ([self, given, inputs]) => {
       const [one, two] = [made.configure(self, given), read.configure(self, given)]
       expect('refused' in one ? one : key(one.config)).toEqual('refused' in two ? two : key(two.config))
@@ -207,7 +207,7 @@ function twins(program: TProgram): void {
     expect(data({ ...made, quick: undefined, rules: undefined })).toEqual(
       data({ ...read, quick: undefined, rules: undefined }),
     )
-    const seen = compare(made, read)
+    const seen = await compare(made, read)
     expect(seen.accepted).toBeGreaterThan(0)
     expect(seen.steps).toBeGreaterThan(10)
   })

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { noLimits, type Report, type SavedSearch } from '../explore/results/report.ts'
 import { defaultSearchOptions, exploring } from '../explore/search/search.ts'
@@ -67,10 +67,10 @@ test('a resumed search gives the same report as an uninterrupted one', () => {
   }
 })
 
-test('a damaged file is refused', () => {
+test('a damaged file is refused', async () => {
   interrupted(texts[0] as string, 3)
   const good = readFileSync(file)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat({ max: good.length - 1 }), fc.integer({ min: 1, max: 255 }), fc.boolean(), (at, by, cut) => {
       const bad = Buffer.from(good)
       bad[at] = (bad[at] as number) ^ by

@@ -136,7 +136,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
   const to = openSync(file, 'w')
   try {
     for (const piece of pieces)
-      for (let at = 0; at < piece.length; ) at += writeSync(to, piece, at, Math.min(maxBytes, piece.length - at))
+      for (let at = 0; at < piece.length;) at += writeSync(to, piece, at, Math.min(maxBytes, piece.length - at))
     fsyncSync(to)
   } finally {
     closeSync(to)
@@ -145,7 +145,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
 
 /** Fills `bytes` from a position in an open file, and returns the number of bytes read. */
 export function readAt(from: number, bytes: Uint8Array, position: number): number {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const read = readSync(from, bytes, at, Math.min(maxBytes, bytes.length - at), position + at)
     if (read === 0) throw new Error('a checkpoint was truncated while it was read')
     at += read

@@ -9,7 +9,7 @@ const sliceMs = 50
 /** Runs a search generator in time slices, so that signals are handled, and passes its latest value to `progress`. */
 export async function drive<P, R>(search: Generator<P, R>, progress: (now: P) => void): Promise<R> {
   let latest: P | undefined
-  for (let next = Date.now() + sliceMs; ; ) {
+  for (let next = Date.now() + sliceMs; ;) {
     const { done, value } = search.next()
     if (done) {
       if (latest !== undefined) progress(latest)

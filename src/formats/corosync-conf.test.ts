@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { unpack } from '../testing/archives.ts'
 import { confCodes } from './codes.ts'
@@ -303,8 +303,8 @@ describe('any text whatever', () => {
       ])
     }
   }
-  test('is read without a throw, and each finding has a code and lies in the text', () => {
-    fc.assert(
+  test('is read without a throw, and each finding has a code and lies in the text', async () => {
+    await fc.assert(
       fc.property(
         fc.array(piece, { maxLength: 60 }).map(all => all.join('')),
         inBounds,
@@ -312,10 +312,10 @@ describe('any text whatever', () => {
       { numRuns: 2000 },
     )
   })
-  test('is so too when a good file is damaged in one place', () => {
+  test('is so too when a good file is damaged in one place', async () => {
     const good = file({ nodes: 3, quorum: '  device {\n    model: net\n  }\n' })
     const damage = fc.tuple(fc.nat(good.length), fc.nat(12), fc.string({ maxLength: 4, unit: 'binary' }))
-    fc.assert(
+    await fc.assert(
       fc.property(damage, ([at, gone, instead]) => inBounds(good.slice(0, at) + instead + good.slice(at + gone))),
       { numRuns: 2000 },
     )

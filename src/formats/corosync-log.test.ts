@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { logLine } from './corosync-log.ts'
 import { lineSplitter, longestLine, type TextLine } from './text-lines.ts'
@@ -26,9 +26,9 @@ describe('a line of a log', () => {
     expect(logLine(`${again}  [TOTEM ] ${formed}]`)).toBeUndefined()
     for (const line of ['', formed, '[DROP] in=eth0', '[1234  ] x', '[totem ] x']) expect(logLine(line)).toBeUndefined()
   })
-  test('of any characters is read or not, and never a crash', () => {
+  test('of any characters is read or not, and never a crash', async () => {
     const piece = fc.constantFrom('[', ']', ' ', 'TOTEM ', 'corosync', '[7]: ', '[TOTEM ] ', 'é', '\0')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(piece, fc.string()), { maxLength: 12 }), parts => {
         const line = parts.join('')
         const found = logLine(line)
@@ -45,9 +45,9 @@ describe('lines', () => {
       Array.from({ length: times }, (_, i) => ({ ...line, number: line.number + i })),
     )
   }
-  test('are the same in whatever pieces a text comes', () => {
+  test('are the same in whatever pieces a text comes', async () => {
     const bytes = fc.uint8Array({ maxLength: 60 }).map(all => all.map(one => (one < 40 ? 10 : one)))
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, fc.array(fc.nat(60)), (all, at) => {
         const cuts = [0, ...at.filter(one => one < all.length).sort((a, b) => a - b), all.length]
         const pieces = cuts.slice(1).map((to, i) => all.subarray(cuts[i], to))

@@ -1,15 +1,15 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { groupBytes, groupText } from './group-name.ts'
 
 const seed = Number(process.env.MUSTER_SEED ?? 44)
 
-test(`any bytes have a text that survives JSON and names them again (seed ${seed})`, () => {
+test(`any bytes have a text that survives JSON and names them again (seed ${seed})`, async () => {
   const names = fc.oneof(fc.uint8Array(), fc.string({ unit: 'binary' })).map(one => Buffer.from(one as string))
   const property = fc.property(names, bytes => {
     expect(groupBytes(JSON.parse(JSON.stringify(groupText(bytes))))).toEqual(bytes)
   })
-  fc.assert(property, { seed })
+  await fc.assert(property, { seed })
 })
 
 test('a surrogate pair is one character, and another lone surrogate has no bytes', () => {

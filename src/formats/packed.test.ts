@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { unpacked } from './packed.ts'
 
@@ -18,9 +18,9 @@ test('what unpacks to too much is refused', () => {
   expect(() => unpacked(gzipSync(Buffer.alloc(101)), 100)).toThrow('decompress to more than the limit of 100')
 })
 
-test('a damaged file gives its text or a message, never another text', () => {
+test('a damaged file gives its text or a message, never another text', async () => {
   expect(() => textOf(bzipped.subarray(0, 25))).toThrow('damaged: unexpected end')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 4, max: bzipped.length - 1 }), fc.nat(255), (at, byte) => {
       let outcome: string
       try {

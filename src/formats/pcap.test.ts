@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type CaptureFault, type CaptureTally, type Datagram, emptyTally, readCapture } from './pcap.ts'
 import * as make from './testing/captures.ts'
@@ -230,7 +230,7 @@ describe('a broken file', () => {
     const { datagrams, fault } = read(bytes)
     expect([fault, datagrams.length]).toEqual([{ error, offset, cutOff: true }, before])
   })
-  test('of any kind never makes it throw', () => {
+  test('of any kind never makes it throw', async () => {
     const frames = [
       make.ethernet(ip),
       make.tagged(ip),
@@ -270,7 +270,7 @@ describe('a broken file', () => {
       for (const [i, one] of all.entries())
         if ('error' in one) expect([i, one.offset <= bytes.byteLength]).toEqual([all.length - 1, true])
     }
-    fc.assert(fc.property(fc.oneof(fc.uint8Array({ maxLength: 80 }), damaged), run), { numRuns: 5000 })
+    await fc.assert(fc.property(fc.oneof(fc.uint8Array({ maxLength: 80 }), damaged), run), { numRuns: 5000 })
     expect(datagrams).toBeGreaterThan(1000)
   })
 })

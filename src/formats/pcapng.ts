@@ -19,7 +19,7 @@ export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Fram
   let little = true
   let interfaces: Interface[] = []
   let index = 0
-  for (let at = 0; at < bytes.byteLength; ) {
+  for (let at = 0; at < bytes.byteLength;) {
     if (at + 12 > bytes.byteLength) throw new BadCapture('truncated in a block', at, true)
     const type = view.getUint32(at, little)
     if (type === blocks.section) {
@@ -69,7 +69,7 @@ function readInterface(block: Block): Interface {
   const { view, little, body, end } = block
   let resolution = 6
   let offset = 0
-  for (let at = body + 8; at + 4 <= end; ) {
+  for (let at = body + 8; at + 4 <= end;) {
     const code = view.getUint16(at, little)
     const size = view.getUint16(at + 2, little)
     if (code === 0) break

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCorosyncConf } from './corosync-conf.ts'
 import { printCorosyncConf } from './print-conf.ts'
@@ -38,8 +38,8 @@ const text = fc
     return `totem {\n  version: 2\n  transport: udpu\n${name}${totem.join('')}}\nnodelist {\n${list.join('')}}\nquorum {\n  provider: corosync_votequorum\n${quorum.join('')}${devices}}\n`
   })
 
-test('what is printed reads as what was printed, and printing it again changes nothing', () => {
-  fc.assert(
+test('what is printed reads as what was printed, and printing it again changes nothing', async () => {
+  await fc.assert(
     fc.property(text, one => {
       const { conf } = readCorosyncConf(one, 'a.conf')
       fc.pre(conf !== undefined)

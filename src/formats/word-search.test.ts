@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { wordSearch } from './word-search.ts'
 
 const text = (maxLength: number) => fc.string({ unit: fc.constantFrom('a', '.', '\u00e9'), maxLength, size: 'max' })
 
-test('a search agrees with a comparison of each word', () => {
-  fc.assert(
+test('a search agrees with a comparison of each word', async () => {
+  await fc.assert(
     fc.property(fc.array(text(12), { maxLength: 3 }), text(20), text(20), fc.nat(20), (words, head, tail, from) => {
       // A long word is rarely in a random text.
       const search = wordSearch(words)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { closure, readSources } from '../spec-loader/load.ts'
 import { usually } from '../testing/random.ts'
@@ -44,8 +44,8 @@ describe('the checker', () => {
     expect(check(sources).diagnostics).toEqual([])
   })
 
-  test('never throws, and places every diagnostic within its file', () => {
-    fc.assert(
+  test('never throws, and places every diagnostic within its file', async () => {
+    await fc.assert(
       fc.property(damage, one => {
         const files = damaged(one)
         for (const { file, span } of check(files).diagnostics) {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../testing/random.ts'
 import { canonical, format, formatExpr, formatStmt } from './format.ts'
@@ -21,8 +21,8 @@ const formatted = (text: string) => format(treeOf(text))
 const expr = (text: string) => formatExpr(parseExpr(text).expr as Expr)
 
 describe('an expression', () => {
-  test('of any kind is printed so that it parses to itself, on one line and within a file', () => {
-    fc.assert(
+  test('of any kind is printed so that it parses to itself, on one line and within a file', async () => {
+    await fc.assert(
       fc.property(expressions(), made => {
         const text = formatExpr(made)
         expect(text).not.toContain('\n')

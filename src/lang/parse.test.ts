@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parse, parseExpr } from './parse.ts'
 import { bare } from './testing/bare.ts'
@@ -157,7 +157,7 @@ describe('hostile text', () => {
     expect(diagnostics.length).toBeLessThan(200)
   }
 
-  test('never makes the parser throw', () => {
+  test('never makes the parser throw', async () => {
     const pieces = [
       'machine M {',
       '}',
@@ -181,8 +181,10 @@ describe('hostile text', () => {
       '\ud800',
       'é',
     ]
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), noThrow))
-    fc.assert(fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 60 }), words => noThrow(words.join(' '))))
+    await fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), noThrow))
+    await fc.assert(
+      fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 60 }), words => noThrow(words.join(' '))),
+    )
   })
 
   test.each([

@@ -145,7 +145,8 @@ function resolve(file: string, policy: Policy): string {
     const next = path.join(real, name)
     if (policy.create !== undefined && !fs.lstatSync(next, { throwIfNoEntry: false }))
       fs.mkdirSync(next, { mode: policy.create, recursive: true })
-    const stats = (isKernelLink(next) ? fs.statSync : fs.lstatSync)(next, { throwIfNoEntry: rest.length > 0 })
+    const stat = isKernelLink(next) ? fs.statSync : fs.lstatSync
+    const stats = rest.length > 0 ? stat(next) : stat(next, { throwIfNoEntry: false })
     if (stats?.isSymbolicLink()) {
       checkOwner(next, stats, policy)
       if (++links > maxLinks) throw Object.assign(new Error(`${file}: too many symbolic links`), { code: 'ELOOP' })

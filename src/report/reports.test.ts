@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { Ajv } from 'ajv'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { noLimits, type Report } from '../explore/results/report.ts'
 import { explore } from '../explore/search/search.ts'
@@ -107,8 +107,8 @@ describe('JUnit', () => {
     expect(names).toContain('error')
   })
 
-  test('is well-formed for any text', () => {
-    fc.assert(
+  test('is well-formed for any text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), text => {
         const finding = { property: text, text, length: 1, path: [0], steps: [{ action: 0, text, changes: [text] }] }
         elements(junit([{ ...checked, report: { ...report, findings: [finding] } }]))
@@ -223,8 +223,8 @@ describe('drawings', () => {
       expect(line.split(': ').slice(1).join().replaceAll(/#\d+;/g, '')).not.toMatch(/[;{}<>"]/)
   })
 
-  test('in HTML contain no text that closes the script element', () => {
-    fc.assert(
+  test('in HTML contain no text that closes the script element', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), text => {
         const page = html({ title: text, nodes: [1], steps: [], start: [], text }, { script: '', style: '' })
         const data = /<script type="application\/json" id="story">(.*)<\/script>/.exec(page)?.[1] ?? ''

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { printFaults, randomFaults, readFaults } from './fault-script.ts'
 
@@ -41,9 +41,9 @@ describe('a fault script', () => {
     const { diagnostics } = read(text)
     expect(diagnostics.map(({ code, span }) => `${code} ${span.line}:${span.column}`)).toEqual([`CF030 ${place}`])
   })
-  test('of any text whatever is read without a throw', () => {
+  test('of any text whatever is read without a throw', async () => {
     const word = fc.constantFrom('2s', 'kill', 'cut', '|', '1', '2', 'heal', '\n', '#', ' ', '9999999999999999')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(word, fc.string()), { maxLength: 30 }), words => {
         const text = words.join(' ')
         for (const { span } of read(text).diagnostics) expect(span.end).toBeLessThanOrEqual(text.length)
@@ -53,8 +53,8 @@ describe('a fault script', () => {
 })
 
 describe('random faults', () => {
-  test('are the same for the same seed, leave a node running, and end healed with all nodes up', () => {
-    fc.assert(
+  test('are the same for the same seed, leave a node running, and end healed with all nodes up', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 6 }), (seed, size) => {
         const ids = Array.from({ length: size }, (_, i) => i + 1)
         const options = { seed, duration: 60_000, quiet: 15_000, apart: 2000 }
@@ -75,8 +75,8 @@ describe('random faults', () => {
       }),
     )
   })
-  test('print as a script that reads as the same acts', () => {
-    fc.assert(
+  test('print as a script that reads as the same acts', async () => {
+    await fc.assert(
       fc.property(fc.nat(), seed => {
         const acts = randomFaults(nodes, { seed, duration: 30_000, quiet: 5000, apart: 700 })
         expect(read(printFaults(acts))).toEqual({ acts, diagnostics: [] })

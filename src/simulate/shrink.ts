@@ -51,7 +51,7 @@ export async function shrink<Fault extends TimedFault, Run extends Played<Fault>
     return attempt(advanced(best.faults.toSpliced(index, 1), index, next.at - gone.at))
   }
 
-  for (let before: Run | undefined; before !== best; ) {
+  for (let before: Run | undefined; before !== best;) {
     before = best
     await without(() => true)
     for (const kind of new Set(best.faults.map(fault => fault.kind))) await without(fault => fault.kind === kind)

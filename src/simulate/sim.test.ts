@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { conform } from '../../conformance/checker/traces/conform.ts'
 import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
@@ -59,8 +59,8 @@ describe('a simulated cluster', () => {
     expect(lines(7)).not.toBe(lines(8))
   })
 
-  test('comes together again after any faults, on a network that loses, doubles and overtakes', () => {
-    fc.assert(
+  test('comes together again after any faults, on a network that loses, doubles and overtakes', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.integer({ min: 2, max: 5 }), (seed, size) => {
         const { sim, together } = faulty([1, 2, 3, 4, 5].slice(0, size), seed)
         expect(sim.halted()).toBeUndefined()
@@ -147,9 +147,9 @@ function assaulted(seed: number): void {
 }
 
 describe('the clock', () => {
-  test('goes by time, then by the order of asking, whatever is asked for and taken back', () => {
+  test('goes by time, then by the order of asking, whatever is asked for and taken back', async () => {
     const asked = fc.array(fc.record({ time: fc.nat(20), gone: fc.boolean() }), { maxLength: 50 })
-    fc.assert(
+    await fc.assert(
       fc.property(asked, all => {
         const clock = simClock()
         const seen: number[] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Evs } from '../../gen/totem/evs.ts'
 import type { AnyMachine } from '../core/machine.ts'
@@ -17,12 +17,12 @@ test('one field changes and the others stay, unless the machine refuses', () => 
   expect(withPeers(3)).toMatchObject({ why: expect.stringContaining('not in the nodelist') })
 })
 
-test('any recorded change gives a node, or a path and a reason', () => {
+test('any recorded change gives a node, or a path and a reason', async () => {
   const config = fc.dictionary(
     fc.constantFrom('peers', 'token', 'window', 'other'),
     fc.oneof(fc.jsonValue(), fc.maxSafeInteger()),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('Evs', 'Other'), config, (machine, fields) => {
       const made = reconfigured(node, { kind: 'configure', machine, config: fields as Record<string, Json> })
       return 'why' in made ? made.path[0] === 'input' : made.stack === stack

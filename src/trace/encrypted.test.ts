@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { digestOf } from './digest.ts'
 import { decrypted, encrypted, revealing } from './encrypted.ts'
@@ -7,14 +7,14 @@ import { withoutCib } from './without-cib.ts'
 
 const seeded = { seed: 1, numRuns: 50 }
 
-test('a text comes back with its key, and neither without it nor damaged', () => {
+test('a text comes back with its key, and neither without it nor damaged', async () => {
   const property = fc.property(fc.string({ unit: 'grapheme' }), fc.nat(40), (text, at) => {
     const hidden = encrypted(text)
     expect([decrypted(text), decrypted(hidden), encrypted(hidden)]).toEqual([text, text, hidden])
     expect(decrypted(withoutKeys(hidden))).toBe('')
     expect(decrypted(hidden.slice(0, 17 + at) + hidden.slice(18 + at))).toBe('')
   })
-  fc.assert(property, seeded)
+  await fc.assert(property, seeded)
 })
 
 test('wherever a message is cut, its recorded fragments are those that a replay makes', () => {

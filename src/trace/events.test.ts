@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { AnyMachine } from '../core/machine.ts'
 import type { NodeState, Stack } from '../core/stack.ts'
@@ -31,8 +31,8 @@ const sorted = (value: Json | undefined) =>
   )
 
 describe('the change between two states', () => {
-  it('gives the later state when applied to the earlier', () => {
-    fc.assert(
+  it('gives the later state when applied to the earlier', async () => {
+    await fc.assert(
       fc.property(state, state, (before, after) => {
         const [was, is] = [json(before), json(after)]
         const changed = changedFields(stack, [before] as unknown as NodeState, [after] as unknown as NodeState)
@@ -59,8 +59,8 @@ describe('the change between two states', () => {
 })
 
 describe('the digest of a state', () => {
-  it('depends only on its value, and differs for different values', () => {
-    fc.assert(
+  it('depends only on its value, and differs for different values', async () => {
+    await fc.assert(
       fc.property(state, state, (a, b) => {
         const copy = { ...a, map: mapOf([...a.map]), list: new List([...a.list.items]) }
         const of = (one: object) => digestOf([one] as unknown as NodeState)
@@ -69,8 +69,8 @@ describe('the digest of a state', () => {
       }),
     )
   })
-  it('is the same when computed incrementally, after any history', () => {
-    fc.assert(
+  it('is the same when computed incrementally, after any history', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(state, state, fc.boolean())), pairs => {
         const digest = digester()
         let [one, other] = [{}, {}]

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Ajv } from 'ajv'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { misformed } from './envelope.ts'
 import { firstError, offsetOf } from './json-offset.ts'
@@ -90,7 +90,7 @@ describe('the schema of a line', () => {
   const schema = JSON.parse(readFileSync(new URL('./trace.schema.json', import.meta.url), 'utf8'))
   const validate = new Ajv({ allErrors: false, strict: false }).compile(schema)
 
-  it('agrees with the reader on lines with one thing broken', () => {
+  it('agrees with the reader on lines with one thing broken', async () => {
     const effects = [
       { kind: 'send', machine: 'M', message: { kind: 'Ping' }, to: [2] },
       { kind: 'emit', machine: 'M', signal: { kind: 'Up' } },
@@ -110,7 +110,7 @@ describe('the schema of a line', () => {
     const machines = [{ name: 'M', module: 'm', hash: 'ab' }]
     const whole = [...events, { ...JSON.parse(header()), machines, config: { M: { x: 1 } }, model: 'Two' }]
     for (const one of whole) expect([validate(one), judge(one)]).toEqual([true, true])
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...whole),
         fc.array(fc.nat(50), { maxLength: 5 }),
@@ -142,8 +142,8 @@ describe('the schema of a line', () => {
 })
 
 describe('offsets in JSON texts', () => {
-  it('are found for every member of any JSON value', () => {
-    fc.assert(
+  it('are found for every member of any JSON value', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (json, indent) => {
         const text = JSON.stringify(json, null, indent)
         expect(firstError(text)).toBe(text.length)

@@ -190,7 +190,7 @@ function* linesOf(file: string, read: Read): Generator<RawLine | Diagnostic> {
     }
     const lines = bytes.subarray(0, end)
     const valid = isUtf8(lines)
-    for (let start = line === 0 ? bomLength(lines) : 0; start < end; ) {
+    for (let start = line === 0 ? bomLength(lines) : 0; start < end;) {
       const newline = lines.indexOf(10, start)
       const to = newline < 0 ? end : newline
       const raw = new RawLine(file, ++line, lines, start, to, !valid && !isUtf8(lines.subarray(start, to)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { EnumShape, RecordShape, Shape } from '../core/shape.ts'
 import { key, List, mapOf, rec, setOf, type Value } from '../core/value.ts'
@@ -94,8 +94,8 @@ const shaped: fc.Arbitrary<{ shape: Shape; value: Value }> = fc
   .pair.chain(({ shape, values }) => values.map(value => ({ shape, value })))
 
 describe('values in traces', () => {
-  it('come back as they were, through text', () => {
-    fc.assert(
+  it('come back as they were, through text', async () => {
+    await fc.assert(
       fc.property(shaped, ({ shape, value }) => {
         const back = decode(shape, JSON.parse(JSON.stringify(encode(shape, value))))
         if ('misfit' in back) throw new Error(JSON.stringify(back.misfit))
@@ -105,8 +105,8 @@ describe('values in traces', () => {
     )
   })
 
-  it('have a text that equals their stringified encoding', () => {
-    fc.assert(
+  it('have a text that equals their stringified encoding', async () => {
+    await fc.assert(
       fc.property(shaped, ({ shape, value }) => {
         expect(textOf(shape, value)).toBe(JSON.stringify(encode(shape, value)))
       }),
@@ -122,8 +122,8 @@ describe('values in traces', () => {
     )
   })
 
-  it('never crash the decoder, whatever JSON comes in', () => {
-    fc.assert(
+  it('never crash the decoder, whatever JSON comes in', async () => {
+    await fc.assert(
       fc.property(shaped, fc.jsonValue(), ({ shape }, json) => {
         const back = decode(shape, json)
         // As text again: -0 is the one number that JSON has twice.

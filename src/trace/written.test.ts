@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { misformed } from './envelope.ts'
 import { WrittenEvent } from './written.ts'
@@ -42,8 +42,8 @@ function taken({ node, index, time, input, effects, digest, changed }: WrittenEv
 }
 
 describe('an event in the bytes of its line', () => {
-  it('is what the recorder wrote', () => {
-    fc.assert(
+  it('is what the recorder wrote', async () => {
+    await fc.assert(
       fc.property(event, made => {
         const line = JSON.stringify(made)
         const found = written(line)
@@ -58,7 +58,7 @@ describe('an event in the bytes of its line', () => {
     )
   })
 
-  it('is accepted only if the full parser gives the same event', () => {
+  it('is accepted only if the full parser gives the same event', async () => {
     const letters = [
       '"',
       '\\',
@@ -82,7 +82,7 @@ describe('an event in the bytes of its line', () => {
     ]
     const part = fc.oneof(fc.constantFrom(...letters), fc.string())
     let [accepted, refused] = [0, 0]
-    fc.assert(
+    await fc.assert(
       fc.property(event, fc.double({ min: 0, max: 1, noNaN: true }), fc.nat(3), part, (made, where, gone, put) => {
         const text = JSON.stringify(made)
         const at = Math.floor(where * text.length)

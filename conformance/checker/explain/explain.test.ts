@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Evs } from '../../../gen/totem/evs.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
@@ -29,7 +29,7 @@ function withToken(all: readonly Datagram[], nth: number, change: (token: OrfTok
 }
 
 describe('the explanation of captures', () => {
-  test('every simulated ring of the same machine is explained to the last packet', () => {
+  test('every simulated ring of the same machine is explained to the last packet', async () => {
     const runs = fc.record({
       seed: fc.nat(),
       nodes: fc.integer({ min: 2, max: 4 }),
@@ -37,7 +37,7 @@ describe('the explanation of captures', () => {
       lost: fc.constantFrom(0, 0, 2, 5),
       tokensLost: fc.constantFrom(0, 5),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(runs, run => {
         const explanation = explained(captureOf(run))
         const { explained: count, packets } = totals(explanation)
@@ -111,13 +111,13 @@ describe('the explanation of captures', () => {
     const { judgement, nodes } = explained(all.slice(first))
     expect([judgement, nodes.every(node => node.explained > 0)]).toEqual(['explained', true])
   })
-  test('hostile input causes neither a crash nor unbounded work', () => {
+  test('hostile input causes neither a crash nor unbounded work', async () => {
     const all = captureOf({ ...calm, steps: 60 })
     const anything = fc.array(fc.tuple(fc.nat(all.length - 1), fc.nat(80), fc.integer({ min: 0, max: 255 })), {
       minLength: 1,
       maxLength: 30,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(anything, changes => {
         const damaged = all.map(one => ({ ...one, payload: one.payload.slice() }))
         for (const [which, at, value] of changes) {

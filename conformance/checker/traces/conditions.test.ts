@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Breach, type NodeId } from '../../../src/core/machine.ts'
 import { List, mapOf, setOf, type Value } from '../../../src/core/value.ts'
@@ -94,10 +94,10 @@ const clusters = fc.record({
   alive: fc.subarray([1, 2, 3, 4]),
 })
 
-test('compiled conditions agree with interpreted ones, including runtime errors and their locations', () => {
+test('compiled conditions agree with interpreted ones, including runtime errors and their locations', async () => {
   const compiled = compileConditions(program, properties, world)
   const seen = new Map<string, Set<unknown>>(properties.map(({ name }) => [name, new Set()]))
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, made => {
       cluster = made
       for (const [i, { name, condition, file }] of properties.entries()) {

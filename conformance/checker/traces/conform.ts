@@ -21,7 +21,7 @@ export function conform(files: readonly string[], release: Release, selection: S
   const { since, until } = selection
   const chains = chainsOf(files, { since: since && since - leadInMs, until })
   const lessons: Lessons = { broken: [], stacks: new Map(), offsets: new Map(), alignedUntil: -Infinity }
-  for (let alignments = 0; ; ) {
+  for (let alignments = 0; ;) {
     const end = new Pass(release, lessons, selection, alignments === 0 ? 'first' : 'aligned').run(chains)
     if (end === 'again') continue
     if ('judgement' in end) return end

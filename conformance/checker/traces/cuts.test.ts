@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../../src/core/value.ts'
@@ -78,7 +78,7 @@ const correct = [
   'satellite-adopted',
 ]
 
-test.each(correct)('no cut of %s is rejected', name => {
+test.each(correct)('no cut of %s is rejected', async name => {
   const nodes = run(name)
   const property = fc.property(switches, skews, (cuts, skews) => {
     const keeps = (n, i) =>
@@ -87,7 +87,7 @@ test.each(correct)('no cut of %s is rejected', name => {
     fc.pre(verdict.nodes.length > 0)
     expect(report(verdict)).toMatch(skews.length === 0 ? /^\S*accepted/ : /^\S*accepted|if the clocks/)
   })
-  fc.assert(property, { seed, numRuns: usually(5), endOnFailure: true })
+  await fc.assert(property, { seed, numRuns: usually(5), endOnFailure: true })
 })
 
 test.each([40, -400, 2000, -2000])('a clock that is %i ms off is measured from the messages', skew => {
@@ -105,7 +105,7 @@ test.each([700, -700])('a restart with a clock that is %i ms off is accepted bes
 test.each([
   ['pair-split', /oneQuorate/],
   ['resource-runs-twice', /once|runsOnce/],
-])('every cut and every window of %s that has the violation finds it', (name, why) => {
+])('every cut and every window of %s that has the violation finds it', async (name, why) => {
   const nodes = run(name)
   const at = check(nodes, () => true).rejection.time - origin
   const around = fc.record({ before: share, after: share })
@@ -122,7 +122,7 @@ test.each([
     const window = { since: origin + at - cuts[0].before, until: origin + at + cuts[0].after }
     expect(check(nodes, () => true, window).rejection?.why).toMatch(why)
   })
-  fc.assert(property, { seed, numRuns: usually(3), endOnFailure: true })
+  await fc.assert(property, { seed, numRuns: usually(3), endOnFailure: true })
   expect(check(nodes, () => true, { until: origin + at - 1 }).judgement).toBe('accepted')
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../src/core/machine.ts'
 import { modelOf } from '../../../src/explore/testing/closed-of.ts'
@@ -53,12 +53,12 @@ function holds({ condition, file }: Pick<TProperty, 'condition' | 'file'>, nodes
   return evaluate(condition, environment, file) === true
 }
 
-test('after a step of one node, rechecking the tuples with that node equals rechecking the whole condition', () => {
+test('after a step of one node, rechecking the tuples with that node equals rechecking the whole condition', async () => {
   const value = fc.integer({ min: 0, max: 3 })
   const node = fc.record({ x: value, y: value })
   const cluster = fc.tuple(node, node, node, node)
   const broken = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(cluster, fc.constantFrom(...(groups.alive ?? [])), node, (before, by, now) => {
       const after = before.map((one, i) => (i === by - 1 ? now : one))
       for (const one of properties) {

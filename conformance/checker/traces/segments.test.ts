@@ -1,7 +1,7 @@
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { rec } from '../../../src/core/value.ts'
 import { createHost } from '../../../src/runtime/host/host.ts'
@@ -93,7 +93,7 @@ test('an edited snapshot is rejected, one of other types is an error, and a gap 
   expect(conform([file], release)).toMatchObject({ reasons: ['node 1: Adder.phase cannot be "Gone"'] })
 })
 
-test('any snapshot is decoded to what it says, or refused at its field', () => {
+test('any snapshot is decoded to what it says, or refused at its field', async () => {
   const anything = fc.oneof(fc.jsonValue(), fc.array(fc.jsonValue()), fc.nat())
   const property = fc.property(fc.constantFrom('phase', 'total', 'armed'), anything, (name, value) => {
     const snapshot = { Adder: { phase: 'Used', total: 1, armed: [{ kind: 'rest', n: 1 }], [name]: value as Json } }
@@ -101,5 +101,5 @@ test('any snapshot is decoded to what it says, or refused at its field', () => {
     if ('why' in state) expect(state.path.at(-1)).toBe(name)
     else expect(JSON.stringify(encodeSnapshot(stack, state))).toBe(JSON.stringify(snapshot))
   })
-  fc.assert(property, { seed: 42 })
+  await fc.assert(property, { seed: 42 })
 })

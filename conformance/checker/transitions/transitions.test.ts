@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { openCib } from '../../../src/cli/shared/load-cib.ts'
 import { transitionsIn } from '../../../src/diagnose/transitions.ts'
@@ -51,7 +51,7 @@ test.each([
 test('no excerpt of a real log is rejected', async () => {
   const lines = real.split('\n')
   await fc.assert(
-    fc.asyncProperty(fc.nat(35), fc.nat(20), fc.nat(20), async (from, kept, left) => {
+    fc.property(fc.nat(35), fc.nat(20), fc.nat(20), async (from, kept, left) => {
       const excerpt = [...lines.slice(from, from + kept), '[...]', ...lines.slice(from + kept + left)]
       expect(
         await judged(

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { run } from '../../../src/cli/conform/conform.ts'
 import type { ConformOptions } from '../../../src/cli/conform/options.ts'
@@ -226,14 +226,14 @@ describe('muster conform on captures', () => {
     const { exit, text } = await conform(put('six-fallen.pcap', file(fallen)))
     expect([exit, text]).toEqual([1, expect.stringContaining('from node 3, [fd00::3]:5405 to [fd00::1]:5405')])
   })
-  test('returns a verdict for any corrupted file', () => {
+  test('returns a verdict for any corrupted file', async () => {
     const frames = wholeRun.map(({ by, to, packet }) =>
       ethernet(ipv4(udp(5405, 5405, encodePacket(packet)), { from: by, to })),
     )
     const file = pcap(1, [...frames, ...frames])
     const corruption = fc.tuple(fc.nat(file.length - 1), fc.integer({ min: 0, max: 255 }))
     const judgements = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(corruption, { maxLength: 8 }), fc.nat(file.length), (corruptions, size) => {
         const made = Uint8Array.from(file)
         for (const [at, byte] of corruptions) made[at] = byte

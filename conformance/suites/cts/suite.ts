@@ -34,7 +34,7 @@ export async function cts(): Promise<SuiteResult> {
     prepareAgents(lab)
     await c.install(configurationOf(lab))
     await startAll(c)
-    for (let round: string[] = []; performance.now() < end; ) {
+    for (let round: string[] = []; performance.now() < end;) {
       if (round.length === 0) round = shuffled(c, names)
       begun.push(round.pop() as string)
       await playAndAudit(c, begun.at(-1) as string)

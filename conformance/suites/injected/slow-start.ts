@@ -29,7 +29,11 @@ export async function mistakesWithSlowStarts(truth: Truth, logs: readonly Log[])
   // The return of a fenced node moves resources again, which is another incident.
   if (truth.fault === 'none' || truth.fenced.length > truth.off.length) return []
   const wasOver = overIn(await diagnosisOf(logs)).startsWith('Yes')
-  const lastTime = logs.flatMap(({ text }) => text.split('\n').map(timeOf)).reduce((a, b) => (b > a ? b : a))
+  const lastTime =
+    logs
+      .flatMap(({ text }) => text.split('\n').map(timeOf))
+      .sort()
+      .at(-1) ?? ''
   const variants: string[][] = []
   for (const [host, { file }] of logs.entries()) {
     const slow = heldBack(truth, logs, host)

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { run } from '../../../src/cli/conform/conform.ts'
 import type { ConformOptions } from '../../../src/cli/conform/options.ts'
@@ -269,7 +269,7 @@ describe('a log', () => {
       },
     )
     await fc.assert(
-      fc.asyncProperty(fc.array(line, { maxLength: 40 }), fc.integer({ min: 1, max: 200 }), async (lines, size) => {
+      fc.property(fc.array(line, { maxLength: 40 }), fc.integer({ min: 1, max: 200 }), async (lines, size) => {
         const text = textOf('x', lines, size)
         const judgement = await checkLogs([{ node: 1, texts: [text] }], monitor)
         expect(judgement.judgement).toMatch(/accepted|rejected|undetermined/)

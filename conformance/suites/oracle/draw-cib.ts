@@ -30,7 +30,7 @@ const shapes = ['primitive', 'group', 'group', 'clone', 'promotable', 'promotabl
 /** Draws two or three resources and their constraints. Every resource ranks the nodes, so that no placement rests on a tie. */
 export function drawCib(random: Random, version: Version): DrawnCib {
   const trees: Tree[] = []
-  for (let count = random.between(2, 3); trees.length < count; ) {
+  for (let count = random.between(2, 3); trees.length < count;) {
     const shape = random.pick(trees.length === 0 ? shapes : (['primitive', 'primitive', 'group', 'clone'] as const))
     trees.push(drawTree(random, shape, trees.length + 1, trees.flatMap(one => one.primitives).length, version))
   }

@@ -19,7 +19,7 @@ export async function shrink(
 
   for (let size = best.scenario.steps.length - 1; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
     // The last step shows the difference, and stays.
-    for (let from = 0; from + size < best.scenario.steps.length; )
+    for (let from = 0; from + size < best.scenario.steps.length;)
       if (!(await attempt({ ...best.scenario, steps: best.scenario.steps.toSpliced(from, size) }))) from += size
   for (const resource of found.scenario.resources.toReversed()) {
     const ids = new Set(resource.match(resourceIds))

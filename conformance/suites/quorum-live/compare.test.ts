@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Named } from '../../../src/core/machine.ts'
 import { random } from '../../../src/core/random.ts'
@@ -105,8 +105,8 @@ it('compares the answers to operators with the reducer', () => {
   ])
 })
 
-it('generates the same well-formed scenario from the same seed', () => {
-  fc.assert(
+it('generates the same well-formed scenario from the same seed', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), fc.boolean(), (seed, mixed) => {
       const scenario = generateScenario(random(seed), mixed)
       expect(generateScenario(random(seed), mixed)).toEqual(scenario)

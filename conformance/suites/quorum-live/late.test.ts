@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../../src/core/machine.ts'
@@ -140,9 +140,9 @@ const disagree = (outcome: string) =>
   new Set(outcome.split(' | ').map(one => /not quorate|quorate/.exec(one)?.[0])).size > 1
 
 describe('sending nodeinfo late', () => {
-  it.runIf(thorough)('has every outcome that sending first has', () => {
+  it.runIf(thorough)('has every outcome that sending first has', async () => {
     let several = 0
-    fc.assert(
+    await fc.assert(
       fc.property(clusters, one => {
         play(one, (first, late) => {
           if (first.size > 1) several++
@@ -154,19 +154,19 @@ describe('sending nodeinfo late', () => {
     expect(several).toBeGreaterThan(0)
   })
 
-  it('has the same outcomes as sending at the turn of a service', () => {
-    fc.assert(
+  it('has the same outcomes as sending at the turn of a service', async () => {
+    await fc.assert(
       fc.property(clusters, one => play(one, (_, late, __, serviced) => expect(serviced).toEqual(late))),
       { numRuns: runs },
     )
   })
 
-  it('adds no outcome with equal votes and no option other than auto_tie_breaker', () => {
+  it('adds no outcome with equal votes and no option other than auto_tie_breaker', async () => {
     const options = fc.subarray(['auto_tie_breaker: 1'])
     const plain = fc.record({ one: clusters, options }).map(({ one, options: quorum }) => {
       return { ...one, votes: one.votes.map(() => 1), options: quorum }
     })
-    fc.assert(
+    await fc.assert(
       fc.property(plain, one => play(one, (first, late) => expect(lost(first, late)).toEqual([]))),
       { numRuns: runs },
     )
@@ -192,7 +192,7 @@ describe('sending nodeinfo late', () => {
     expect(found).toEqual(['1 quorate, 2 of 2 (2) votes, quorum 2 | 2 not quorate, 2 of 4 (4) votes, quorum 3'])
   })
 
-  it.runIf(thorough)('is sampled to count the rings whose outcomes it changes', () => {
+  it.runIf(thorough)('is sampled to count the rings whose outcomes it changes', async () => {
     const kinds: Record<string, (one: Cluster) => Cluster> = {
       'equal votes': without(/expected_votes:|last_man/),
       'and last_man_standing': without(/expected_votes:/),
@@ -205,7 +205,7 @@ describe('sending nodeinfo late', () => {
         if (lost(first, late).length > 0) others++
         if (![...first].some(disagree) && [...late].some(disagree)) disagreeing++
       }
-      fc.assert(
+      await fc.assert(
         fc.property(clusters.map(kind), one => play(one, count)),
         { numRuns: runs, seed: 7 },
       )
@@ -217,13 +217,13 @@ describe('sending nodeinfo late', () => {
   })
 })
 
-it('a timer that fires before all messages are delivered can add outcomes to a ring', () => {
+it('a timer that fires before all messages are delivered can add outcomes to a ring', async () => {
   let decided = 0
   const rings = (first: ReadonlySet<string>, _: unknown, fired: ReadonlySet<string>) => {
     expect([...first].filter(outcome => !fired.has(outcome))).toEqual([])
     if (fired.size > first.size) decided++
   }
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, one => play({ ...one, options: ['last_man_standing: 1'] }, rings)),
     { numRuns: usually(8), seed: 7 },
   )

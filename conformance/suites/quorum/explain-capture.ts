@@ -102,7 +102,7 @@ class Explanation {
   readonly #installSingleton = (before: readonly Candidate[], ring: WireRing): readonly Candidate[] => {
     const at = this.#last
     const all: Candidate[] = []
-    for (let candidates = before.map(candidate => this.#install(candidate, ring, at)); candidates.length > 0; ) {
+    for (let candidates = before.map(candidate => this.#install(candidate, ring, at)); candidates.length > 0;) {
       all.push(...candidates)
       candidates = candidates.flatMap(candidate => {
         const [payload, ...pending] = candidate.pending

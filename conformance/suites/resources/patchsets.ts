@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { applyPatchset, diffOf } from '../../../src/formats/cib/patchset.ts'
 import { commentedTrees, plainTrees } from '../../../src/formats/cib/testing/trees.ts'
 import { bare, printVerbatim, readVerbatim } from '../../../src/formats/cib/verbatim.ts'
@@ -20,7 +20,7 @@ const same = (one: Element | undefined, other: Element | undefined): boolean =>
   one !== undefined && other !== undefined && isDeepStrictEqual(canonical(one), canonical(other))
 
 /** For random pairs of trees: Muster applies the patchset of crm_diff, and crm_diff applies Muster's. */
-export function comparePatchsets(folder: string, seed: number, numRuns: number): PatchsetComparison {
+export async function comparePatchsets(folder: string, seed: number, numRuns: number): Promise<PatchsetComparison> {
   const file = (name: string, root: Element): string => {
     writeFileSync(path.join(folder, name), printVerbatim(root))
     return path.join(folder, name)
@@ -29,7 +29,8 @@ export function comparePatchsets(folder: string, seed: number, numRuns: number):
     readVerbatim(spawnSync('/usr/sbin/crm_diff', args, { encoding: 'utf8', timeout: 60_000 }).stdout, 'crm_diff').root
   const failures: string[] = []
   let [looks, lossy] = [0, 0]
-  const pairs = [plainTrees, commentedTrees].flatMap(trees => fc.sample(fc.tuple(trees, trees), { seed, numRuns }))
+  const samples = [plainTrees, commentedTrees].map(trees => fc.sample(fc.tuple(trees, trees), { seed, numRuns }))
+  const pairs = (await Promise.all(samples)).flat()
   for (const [at, [before, after]] of pairs.entries()) {
     const [old, wanted] = [file('old.xml', before), configurationOf(after) as Element]
     const theirs = crmDiff('--no-version', '--original', old, '--new', file('new.xml', after))

@@ -126,7 +126,7 @@ async function run(suite: string, onSatellites: boolean): Promise<SuiteResult> {
   if (operated) record('the traces with commands', await operated.recheck())
   const patchsets = onSatellites ? [] : runnable([{ name: 'patchsets', needs: ['pacemaker'] }])
   for (const { name } of patchsets) {
-    const compared = comparePatchsets(
+    const compared = await comparePatchsets(
       folder,
       Number(process.env.MUSTER_SEED ?? 1),
       process.env.MUSTER_NIGHTLY ? 1000 : 40,

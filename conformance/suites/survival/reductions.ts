@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { searchCluster } from '../../../src/advise/cib/search/cluster-search.ts'
 import { newTally } from '../../../src/advise/cib/search/reactor.ts'
 import {
@@ -55,7 +55,7 @@ const cluster: fc.Arbitrary<Parts> = fc.record({
  */
 export async function reductions(count: number, faults: number): Promise<readonly Outcome[]> {
   const all: Outcome[] = []
-  for (const [i, parts] of fc.sample(cluster, { seed: faults, numRuns: count }).entries()) {
+  for (const [i, parts] of (await fc.sample(cluster, { seed: faults, numRuns: count })).entries()) {
     const text = cibOf({ ...parts, nodes, resources: clone('disk') + dummy('db') + dummy('web') + dummy('mail') })
     all.push(await compared(`random cluster ${i}, ${faults} faults`, text, faults))
   }
@@ -106,7 +106,7 @@ const clusterOnClone: fc.Arbitrary<Parts> = fc
 /** Like `reductions`, for the copying of clones and the skipping of equal parts. The overall verdicts must be equal too. */
 export async function reductionsOnClone(count: number, faults: number): Promise<readonly Outcome[]> {
   const all: Outcome[] = []
-  for (const [i, parts] of fc.sample(clusterOnClone, { seed: faults, numRuns: count }).entries()) {
+  for (const [i, parts] of (await fc.sample(clusterOnClone, { seed: faults, numRuns: count })).entries()) {
     const played = await compared(`random cluster on a clone ${i}, ${faults} faults`, cibOf(parts), faults)
     const verdict = async (reduced: boolean) => (await checked({ ...parts, faults, reduced })).verdict
     const [exact, reduced] = [await verdict(false), await verdict(true)]

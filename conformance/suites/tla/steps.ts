@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyMachine, Breach, type Input, type MachineState } from '../../../src/core/machine.ts'
 import { key, List, mapOf, Rec, rec, SortedMap, SortedSet, setOf } from '../../../src/core/value.ts'
 import { arbitraryOf, recordOf } from '../../../src/emit/testing/arbitrary.ts'
@@ -26,9 +26,14 @@ export const translatable = [
 ].reduce((text, [from, to]) => text.replace(from as string, to as string), torture)
 
 /** Takes random steps with the interpreter, and has TLC take them too. */
-export function checkSteps(machine: TMachine, program: TProgram, seed: number, walks: number): StepsResult {
+export async function checkSteps(
+  machine: TMachine,
+  program: TProgram,
+  seed: number,
+  walks: number,
+): Promise<StepsResult> {
   const one = interpretMachine(machine, program)
-  const cases = fc.sample(walk(one), { seed, numRuns: walks }).flatMap(picked => stepsOf(one, picked))
+  const cases = (await fc.sample(walk(one), { seed, numRuns: walks })).flatMap(picked => stepsOf(one, picked))
   const name = `Steps_${machine.name}`
   const made = stepModule(name, machine, program, cases.filter(isSmall))
   if ('refused' in made) return { kept: 0, refused: made.refused }

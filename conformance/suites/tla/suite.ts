@@ -45,7 +45,7 @@ export async function tla(): Promise<SuiteResult> {
   const failures: Failure[] = []
   const leftOut: LeftOut[] = []
   const models = await compareModels(program, failures, leftOut)
-  const machines = compareMachines(program, failures, leftOut)
+  const machines = await compareMachines(program, failures, leftOut)
   const played = models.played + machines.played
   const looks = models.looks + machines.looks
   return { suite, played, matched: played - failures.length, looks, failures, leftOut }
@@ -82,10 +82,10 @@ async function compareModels(program: TProgram, failures: Failure[], leftOut: Le
   return { played, looks }
 }
 
-function compareMachines(program: TProgram, failures: Failure[], leftOut: LeftOut[]): Played {
+async function compareMachines(program: TProgram, failures: Failure[], leftOut: LeftOut[]): Promise<Played> {
   let [played, looks] = [0, 0]
   for (const [name, machine] of [...machinesOf(program)].filter(([name]) => isSelected(program, name))) {
-    const { kept, error, refused } = checkSteps(machine, program, walks.seed, walks.count)
+    const { kept, error, refused } = await checkSteps(machine, program, walks.seed, walks.count)
     if (refused !== undefined) {
       leftOut.push({ name: `steps of ${name}`, reason: `not in TLA+: ${refused}` })
       continue

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { roughLinks } from '../../../src/simulate/sim-net.ts'
@@ -70,8 +70,8 @@ describe('the recordings', () => {
     expect(linesOf(first, machineOf)).toEqual(linesOf(first, machineOf))
   })
 
-  it('of rough networks, with losses, duplicates and crashes, are accepted whatever the seed', () => {
-    fc.assert(
+  it('of rough networks, with losses, duplicates and crashes, are accepted whatever the seed', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 100, max: 3000 }), fc.boolean(), (seed, at, within) => {
         const crash = { at, kind: within ? ('crashWithin' as const) : ('crash' as const), node: 2 }
         const acts = [
@@ -91,9 +91,9 @@ describe('the recordings', () => {
     )
   })
 
-  it('with any one value changed are never accepted, and never crash the checker', () => {
+  it('with any one value changed are never accepted, and never crash the checker', async () => {
     const lines = linesOf(recordings[0] as Recording, machineOf)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(),
         fc.array(fc.nat(20), { minLength: 1, maxLength: 8 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Payload } from '../../../src/formats/totem/payload.ts'
 import { noFragments, reassemble } from './reassemble.ts'
@@ -26,7 +26,7 @@ describe('reassembly', () => {
     expect(play([first, third])).toEqual({ messages: ['aa', 'cc'], lost: 2 })
     expect(play([second, third])).toEqual({ messages: ['cc'], lost: 2 })
   })
-  test('restores the messages for any fragment size', () => {
+  test('restores the messages for any fragment size', async () => {
     const run = (made: Uint8Array[], size: number) => {
       const cut: Payload[] = []
       for (const bytes of made)
@@ -38,6 +38,6 @@ describe('reassembly', () => {
       expect(play(cut)).toEqual({ messages: made.map(one => Buffer.from(one).toString('hex')), lost: 0 })
     }
     const messages = fc.array(fc.uint8Array({ maxLength: 60 }), { maxLength: 5 })
-    fc.assert(fc.property(messages, fc.integer({ min: 1, max: 20 }), run), { numRuns: 1000 })
+    await fc.assert(fc.property(messages, fc.integer({ min: 1, max: 20 }), run), { numRuns: 1000 })
   })
 })

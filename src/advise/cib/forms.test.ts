@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { seed, usually } from '../../testing/random.ts'
@@ -123,7 +123,7 @@ async function verdictOf(text) {
 }
 
 test('a configuration gets one verdict as XML, as crm text and as pcs commands', async () => {
-  const property = fc.asyncProperty(clusters, async cluster => {
+  const property = fc.property(clusters, async cluster => {
     const [xml, crm, pcs] = await Promise.all(formsOf(cluster).map(verdictOf))
     expect({ crm, pcs }).toEqual({ crm: xml, pcs: xml })
   })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { thorough, usually } from '../../testing/random.ts'
@@ -137,7 +137,7 @@ describe('a configuration with a quorum device in the orbit search', () => {
   it('has the same findings and schedule lengths as in the full search', async () => {
     let compared = 0
     await fc.assert(
-      fc.asyncProperty(someDevice, bounds, async (conf, bound) => {
+      fc.property(someDevice, bounds, async (conf, bound) => {
         const named = await exploreConf(conf, {
           ...bound,
           late: false,

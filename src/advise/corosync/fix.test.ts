@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Ajv } from 'ajv'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { run } from '../../cli/check/conf.ts'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
@@ -93,8 +93,8 @@ describe('a unified diff', () => {
       })
       .map((edit): [string, Edit] => [lines.join('\n'), edit]),
   )
-  it('turns the old text into the new one, hunk by hunk', () => {
-    fc.assert(
+  it('turns the old text into the new one, hunk by hunk', async () => {
+    await fc.assert(
       fc.property(edits, ([text, edit]) => {
         const [, , ...lines] = unifiedDiff(text, edit, 'x.conf').trimEnd().split('\n')
         const old = text.split('\n')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { thorough, usually } from '../../testing/random.ts'
@@ -49,7 +49,7 @@ describe('a configuration in the orbit search', () => {
   it('has the same findings and schedule lengths as in the full search', async () => {
     let compared = 0
     await fc.assert(
-      fc.asyncProperty(voters, bounds, async (conf, bound) => {
+      fc.property(voters, bounds, async (conf, bound) => {
         if (await isSame(conf, bound)) compared++
       }),
       { numRuns: usually(2) },
@@ -61,7 +61,7 @@ describe('a configuration in the orbit search', () => {
     let fewer = 0
     const few = voters.map(one => ({ ...one, nodes: one.nodes.slice(0, 3) }))
     await fc.assert(
-      fc.asyncProperty(few, fc.integer({ min: 0, max: 1 }), async (conf, faults) => {
+      fc.property(few, fc.integer({ min: 0, max: 1 }), async (conf, faults) => {
         const states = await isSame(conf, { faults, abandoned: 1 })
         if (states && states.nameless * 2 < states.named) fewer++
       }),
@@ -73,7 +73,7 @@ describe('a configuration in the orbit search', () => {
   it.runIf(thorough)('has the same findings with a tie-breaker, in far fewer states', async () => {
     let fewer = 0
     await fc.assert(
-      fc.asyncProperty(tied, bounds, async ({ nodes, ...chosen }, bound) => {
+      fc.property(tied, bounds, async ({ nodes, ...chosen }, bound) => {
         const quorum = { ...plain, ...chosen, autoTieBreaker: true }
         const voters = { quorum, nodes: Array.from({ length: nodes }, (_, i) => ({ id: i + 1, votes: 1 })) }
         const states = await isSame(voters, bound)

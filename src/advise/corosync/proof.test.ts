@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { packageRoot } from '../../spec-loader/load.ts'
@@ -77,7 +77,7 @@ describe('the proof of a configuration', () => {
     })
     const bounds = fc.constantFrom({ faults: 2 }, { faults: 1, abandoned: 1 }, { faults: 2, abandoned: 1 })
     await fc.assert(
-      fc.asyncProperty(options, bounds, async ({ votes, expectedVotes, waitForAll, ...chosen }, bound) => {
+      fc.property(options, bounds, async ({ votes, expectedVotes, waitForAll, ...chosen }, bound) => {
         const conf = voters(votes, {
           ...chosen,
           ...(expectedVotes !== undefined && { expectedVotes }),

@@ -60,7 +60,7 @@ export async function resources(line: Line, all: number): Promise<void> {
 }
 
 async function settled({ nodes }: Fleet, count: number): Promise<void> {
-  for (const end = performance.now() + timeoutMs; performance.now() < end; ) {
+  for (const end = performance.now() + timeoutMs; performance.now() < end;) {
     await new Promise(resolve => setTimeout(resolve, 1000))
     const status = (await nodes[0]?.ask({ do: 'resources' }).catch(() => undefined)) as ResourcesStatus | undefined
     const active = status?.resources.find(one => one.name === 'nova')?.on.length

@@ -283,7 +283,7 @@ async function serve(live: Live, log: Log): Promise<number> {
   if (process.connected) process.on('disconnect', live.stop)
   const code = await untilExit(live, log)
   process.off('disconnect', live.stop)
-  if (process.connected) process.disconnect()
+  if (process.connected) process.disconnect?.()
   process.off('SIGHUP', reload)
   return code
 }

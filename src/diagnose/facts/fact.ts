@@ -34,14 +34,7 @@ export interface Details {
 
 /** `describe.ts` has a sentence for each kind. */
 export type FactKind =
-  | RingKind
-  | NodeKind
-  | ResourceKind
-  | FencingKind
-  | WatchdogKind
-  | ArbitrationKind
-  | HostKind
-  | Marker
+  RingKind | NodeKind | ResourceKind | FencingKind | WatchdogKind | ArbitrationKind | HostKind | Marker
 
 type RingKind =
   | ('ring' | 'link-down' | 'link-up' | 'unlinked' | 'token-late' | 'contact-lost' | 'stalled' | 'retransmitted')

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { programLine } from '../../formats/program-line.ts'
 import { reportDiagnosis } from '../report/text.ts'
@@ -160,13 +160,13 @@ describe('logs as they are saved', () => {
       .slice(-30)
     const line = fc.tuple(fc.constantFrom(...real, ...lines), fc.nat(200), fc.constantFrom('', '\u001b[2J', '\0', ')'))
     await fc.assert(
-      fc.asyncProperty(fc.array(line, { maxLength: 25 }), async some => {
+      fc.property(fc.array(line, { maxLength: 25 }), async some => {
         const log = some.map(([text, at, more]) => text.slice(0, at) + more + text.slice(at)).join('\n')
         const report = reportDiagnosis(await incident(log), true)
         expect([report.includes('\u001b'), report.includes('undefined')]).toEqual([false, false])
       }),
       { numRuns: 60 },
     )
-    fc.assert(fc.property(fc.string(), text => programLine(`Jan 02 10:00:00 a b[1]: x${text}`)?.program === 'b'))
+    await fc.assert(fc.property(fc.string(), text => programLine(`Jan 02 10:00:00 a b[1]: x${text}`)?.program === 'b'))
   })
 })

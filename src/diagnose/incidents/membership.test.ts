@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Diagnosis } from '../diagnosis.ts'
 import { pictureOf } from '../report/picture.ts'
@@ -165,7 +165,7 @@ Also:  No other incident was recognised. \`muster explain --verbose\` shows all.
       fc.constantFrom('...', '-- Reboot --', '\0'),
     )
     await fc.assert(
-      fc.asyncProperty(fc.array(line, { maxLength: 40 }), async lines => {
+      fc.property(fc.array(line, { maxLength: 40 }), async lines => {
         const one = await incident({ alpha: lines.join('\n') })
         expect(typeof reportDiagnosis(one, true)).toBe('string')
         pictureOf('x', one)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { looksLikeStatusPart } from '../../formats/cib/recognise.ts'
@@ -47,7 +47,7 @@ test.each([
   expect(readCibOrText(printed(parts), 'status').diagnostics.filter(({ code }) => code === 'CB008')).toEqual([])
 })
 
-test('every failed operation that Muster prints is reported', () => {
+test('every failed operation that Muster prints is reported', async () => {
   const outcome = fc.record({
     task: fc.constantFrom('start', 'stop', 'monitor', 'promote'),
     status: fc.nat(4),
@@ -64,7 +64,7 @@ test('every failed operation that Muster prints is reported', () => {
     expect(text).toMatch(/of db on b (?:failed|timed out)/)
     expect(text).toContain(more.reason)
   })
-  fc.assert(property, { seed: 57 })
+  await fc.assert(property, { seed: 57 })
 })
 
 const link = (link, up) => ({ node: 2, link, up, mtu: 1500, address: '10.0.0.2' })
@@ -86,7 +86,7 @@ test.each([
   expect(found(text)).toMatch(expected)
 })
 
-test('every fencing in the history that Muster prints is reported with its result', () => {
+test('every fencing in the history that Muster prints is reported with its result', async () => {
   const event = fc.record({
     target: fc.constantFrom('b', 'db-2.example.org'),
     action: fc.constantFrom('reboot', 'off'),
@@ -103,6 +103,6 @@ test('every fencing in the history that Muster prints is reported with its resul
     expect(found(text)).toContain(`${one.target} ${one.via === 'confirmation' ? 'was down' : result}`)
     expect(found(text)).not.toContain('stonith_admin')
   })
-  fc.assert(property, { seed: 57 })
+  await fc.assert(property, { seed: 57 })
   expect(found(fenceHistoryText([]))).toMatch(/^note: No node has been fenced/)
 })

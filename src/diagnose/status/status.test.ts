@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { decide } from '../../policy/decide.ts'
@@ -151,7 +151,7 @@ test('a cloned group whose members are not shown is not guessed', () => {
   expect(readCibOrText(text, 'status').diagnostics.map(one => one.code)).toContain('CB008')
 })
 
-test('any mixture of lines, whole or cut, is read without an exception or a gap in a sentence', () => {
+test('any mixture of lines, whole or cut, is read without an exception or a gap in a sentence', async () => {
   const line = fc.tuple(fc.constantFrom(...cases.flatMap(([text]) => text.split('\n'))), fc.nat(200), fc.string())
   const mixed = fc.property(
     fc.constantFrom('', xml.slice(0, 50)),
@@ -167,7 +167,7 @@ test('any mixture of lines, whole or cut, is read without an exception or a gap 
       expect(readCibOrText(text.trim() || 'x', 'status').diagnostics).toBeDefined()
     },
   )
-  fc.assert(mixed, { seed: 46, numRuns: 150 })
+  await fc.assert(mixed, { seed: 46, numRuns: 150 })
 })
 
 test('names from a status are quoted in the commands that are advised', () => {

@@ -50,15 +50,7 @@ export type ProblemKind =
  * - `contradicted`: another output does not show the problem, and which is the later one is not known.
  */
 export type Topic =
-  | 'inactive'
-  | 'threshold'
-  | 'barred'
-  | 'no-quorum'
-  | 'twice'
-  | 'run'
-  | 'message'
-  | 'past'
-  | 'contradicted'
+  'inactive' | 'threshold' | 'barred' | 'no-quorum' | 'twice' | 'run' | 'message' | 'past' | 'contradicted'
 
 /** Whether a problem is over, where its topic decides that. */
 export const outcomes: Readonly<Partial<Record<Topic, string>>> = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isPlain, type RecordShape, type Shape } from '../../core/shape.ts'
 import { List, mapOf, type Rec, rec, setOf } from '../../core/value.ts'
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import type { Checkpoint } from '../../explore/results/checkpoint.ts'
 import type { Part } from '../../explore/spread/saved.ts'
@@ -21,8 +21,8 @@ function write(parts: readonly Part[]): void {
 const names = () => (readCheckpoint(file) as PartedCheckpoint).parts
 const read = () => names().map(name => [...readPart(file, name)])
 
-test('parts are read back unchanged, and the previous parts are removed', () => {
-  fc.assert(
+test('parts are read back unchanged, and the previous parts are removed', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.array(fc.int32Array()), { minLength: 1, maxLength: 4 }), parts => {
       write(parts)
       expect(read()).toEqual(parts)
@@ -42,11 +42,11 @@ test('when one rank cannot write, the previous checkpoint stays intact', () => {
   expect(read()).toEqual([some, some])
 })
 
-test('a damaged or missing part is refused', () => {
+test('a damaged or missing part is refused', async () => {
   write([some])
   const part = path.join(`${file}.parts`, names()[0] as string)
   const good = readFileSync(part)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat({ max: good.length - 1 }), fc.integer({ min: 1, max: 255 }), fc.boolean(), (at, by, cut) => {
       writeFileSync(part, cut ? good.subarray(0, at) : good.map((byte, i) => (i === at ? byte ^ by : byte)))
       expect(read).toThrow('is damaged')

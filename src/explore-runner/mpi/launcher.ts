@@ -67,7 +67,7 @@ function numberOf(text: string | undefined): number | undefined {
 function parentHasMpi(variable: string): boolean {
   const read = (pid: number, name: string) => readFileSync(`/proc/${pid}/${name}`, 'latin1')
   try {
-    for (let pid = process.ppid; read(pid, 'environ').split('\0').includes(variable); ) {
+    for (let pid = process.ppid; read(pid, 'environ').split('\0').includes(variable);) {
       if (/\/libmpi(ch|_\w+)?\.so/.test(read(pid, 'maps'))) return true
       pid = Number(/^PPid:\s*(\d+)/m.exec(read(pid, 'status'))?.[1])
     }

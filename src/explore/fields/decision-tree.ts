@@ -60,7 +60,7 @@ export class DecisionTree<R> {
 
   of(vector: Int32Array): R {
     const words = this.#words
-    for (let at = root; at > 0; ) {
+    for (let at = root; at > 0;) {
       const querySlot = words[at + slot] as number
       const index = words[at + payload] as number
       if (querySlot < 0) {
@@ -78,7 +78,7 @@ export class DecisionTree<R> {
   branch(vector: Int32Array): Branch<R> | undefined {
     const words = this.#words
     const queries: Lookup[] = []
-    for (let at = root; at > 0 && words[at + slot] !== blank; ) {
+    for (let at = root; at > 0 && words[at + slot] !== blank;) {
       const querySlot = words[at + slot] as number
       const index = words[at + payload] as number
       if (querySlot === leaf) return { queries, result: this.#results[index] as R }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
@@ -138,8 +138,8 @@ function plain({ bytes: _, reducerRuns: _r, ...report }: Report, { initial, prop
 }
 
 describe('a search field by field', () => {
-  test('reports what the reference reports of random machines, even with a minimal cache', () => {
-    fc.assert(
+  test('reports what the reference reports of random machines, even with a minimal cache', async () => {
+    await fc.assert(
       fc.property(models, fc.constantFrom({}, { branches: 0 }), fc.nat(2), (text, cache, variant) => {
         const model = closedOf(text)
         expect(suitsFields(model)).toBe(true)
@@ -296,9 +296,9 @@ describe('a search field by field', () => {
     expect(suitsFields(closedOf(ballots(2, ['links soup', 'operator Go at any node'])))).toBe(false)
   })
 
-  test('keeps every vector, its parent and its mark while fields get wider', () => {
+  test('keeps every vector, its parent and its mark while fields get wider', async () => {
     const id = fc.oneof(fc.nat(3), fc.nat(2 ** 31 - 1))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(id, id, id), { maxLength: 40 }), vectors => {
         const store = new PackedVectors(3)
         const distinct = [...new Set(vectors.map(String))]

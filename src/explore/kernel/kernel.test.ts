@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import { plainBacking, wasmBacking } from '../packed/backing.ts'
@@ -49,8 +49,8 @@ function both(text: string, a: number, b: number): [number, number[]][] {
 }
 
 describe('a kernel', () => {
-  test('computes the same values in JavaScript and in WebAssembly', () => {
-    fc.assert(
+  test('computes the same values in JavaScript and in WebAssembly', async () => {
+    await fc.assert(
       fc.property(expression, expression, fc.integer(), fc.integer(), (x, y, a, b) => {
         const text = texts(`H[64 + (a & 7)] = ${x}; c = ${y}; H[72] = c; return c;`)
         const [js, wasm] = both(text, a, b)
@@ -89,8 +89,8 @@ describe('a kernel', () => {
     }
   })
 
-  test('branches and loops the same way', () => {
-    fc.assert(
+  test('branches and loops the same way', async () => {
+    await fc.assert(
       fc.property(expression, expression, fc.integer(), fc.integer(), (x, y, a, b) => {
         const text = texts(`
           let n = 0;

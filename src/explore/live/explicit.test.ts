@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import type { ClosedModel } from '../model/closed.ts'
@@ -32,7 +32,7 @@ const unrecorded: Partial<SearchOptions> = { reduce: { classes: [] } }
 describe('the graph that the safety search records', () => {
   const large = streams(3, ['reboots <= 1', 'operator Go at any node <= 2'], `${answered}\nfair weak timers`)
 
-  test('gives the same report as a second search, in any world of streams that break', () => {
+  test('gives the same report as a second search, in any world of streams that break', async () => {
     const drawn = fc.record({
       fault: fc.constantFrom('crashes <= 1 restarts', 'reboots <= 1', 'partitions <= 1', 'cuts <= 1'),
       gone: fc.constantFrom('', 'gone after Left'),
@@ -44,7 +44,7 @@ describe('the graph that the safety search records', () => {
       fair: fc.subarray(['fair weak deliver', 'fair strong timers', 'fair weak restarts', 'fair weak heal']),
       bound: fc.constantFrom('', 'within early: 2.phase != Done'),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, ({ fault, gone, property, fair, bound }) => {
         const model = streams(2, [fault, gone, 'operator Go at any node <= 2'], [property, ...fair, bound].join('\n'))
         expect(hasKernel(model)).toBe(false)

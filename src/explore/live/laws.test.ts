@@ -1,6 +1,6 @@
 /* Laws that relate the verdicts of two models. They need no second engine, which could share a misreading of the semantics. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { explore } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
@@ -62,12 +62,12 @@ function textOf(
 const verdictOf = text => explore(closedOf(text)).verdict
 const runs = { numRuns: 60 }
 
-test('permitting another fault never removes a violation', () => {
+test('permitting another fault never removes a violation', async () => {
   const fault = fc.constantFrom(
     ...[', lossy', ', duplicating <= 1', 'crashes <= 1', 'kills <= 1', 'reboots <= 1', 'pauses <= 1'],
     ...['partitions <= 1', 'cuts <= 1', 'schedule { crash 1 }'],
   )
-  fc.assert(
+  await fc.assert(
     fc.property(drawn, fault, (model, more) => {
       fc.pre(verdictOf(textOf(model)) === 'violated')
       expect(verdictOf(textOf(model, { more }))).toBe('violated')

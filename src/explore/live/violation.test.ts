@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Graph, optional, type Run, sourceOf } from './graph.ts'
 import { type Formula, violation } from './violation.ts'
@@ -117,9 +117,9 @@ function verify(graph: Graph, run: Run, formula: Formula): void {
 
 test.each(['eventually', 'always eventually', 'leadsTo'] as const)(
   '`%s` is decided as by brute force over all sets of states, and its counterexample is a fair run',
-  kind => {
+  async kind => {
     let violated = 0
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, one => {
         const { graph, p, q } = graphOf(one)
         const goal = (state: number) => q[state] as boolean

@@ -22,7 +22,7 @@ describe('a property that begins with a quantifier over nodes', () => {
     const nothing = { stopped: () => {}, failed: () => {}, mismatched: () => {} }
     const engine = new PackedEngine(space, [], { expand: 'reference', expected: 0, warm: 0 }, nothing)
     engine.begin()
-    for (let from = 0; from < engine.count && engine.count < 5000; ) from = engine.expand(from, engine.count)
+    for (let from = 0; from < engine.count && engine.count < 5000;) from = engine.expand(from, engine.count)
     const apart = space.model.properties.map(one => one.instances !== undefined)
     expect(apart).toEqual([true, true, true, true, true, true, false])
     for (const one of space.model.properties) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { seedAndDefault, thorough, usually } from '../../testing/random.ts'
 import { symmetryOf } from '../orbits/symmetry.ts'
@@ -19,7 +19,7 @@ function provedOf(source: string): readonly string[] {
 }
 
 describe('the thread-modular proof', () => {
-  it('proves no invariant that a search finds violated, even with interrupted membership changes', () => {
+  it('proves no invariant that a search finds violated, even with interrupted membership changes', async () => {
     const proved: Record<string, number> = {}
     const world = fc.constantFrom(
       'partitions <= 2 restarts',
@@ -40,7 +40,7 @@ describe('the thread-modular proof', () => {
       expect(found.filter(one => names.includes(one) || one === 'breach')).toEqual([])
       for (const name of names) proved[name] = (proved[name] ?? 0) + 1
     })
-    for (const seed of seedAndDefault) fc.assert(sound, { seed, numRuns: usually(2) })
+    for (const seed of seedAndDefault) await fc.assert(sound, { seed, numRuns: usually(2) })
     expect(Object.keys(proved)).toEqual(expect.arrayContaining(thorough ? ['apart', 'calm', 'few'] : ['few']))
   })
 })

@@ -125,7 +125,7 @@ export class ThreadModularStates {
   *computeFixpoint(): Generator<void> {
     for (const role of this.#templates.roles.keys()) this.#addDown(this.#templates.down(role))
     let installed = 0
-    for (let grows = true; grows; ) {
+    for (let grows = true; grows;) {
       grows = false
       for (const template of [...this.#betweenRings].slice(installed)) {
         installed++

@@ -35,7 +35,7 @@ export function reduceIdOrder(
       (target, k) =>
         k === i || k === j || target !== k || (precedes(i, k) === precedes(j, k) && precedes(k, i) === precedes(k, j)),
     )
-  for (let changed = symmetricPairs.length > 0; changed; ) {
+  for (let changed = symmetricPairs.length > 0; changed;) {
     changed = false
     for (const [i, j] of symmetricPairs) {
       if (mergedInto[i] !== i || mergedInto[j] !== j || !sameConstraints(i, j)) continue

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { CounterState, IdOrder } from './counter-state.ts'
 import { type DroppedConstraint, reduceIdOrder } from './id-order-reduction.ts'
@@ -82,8 +82,8 @@ function restoreDropped(order: readonly number[], dropped: readonly DroppedConst
 }
 
 describe('the partial order of node ids', () => {
-  it('admits the same sequences of templates once redundant constraints are dropped', () => {
-    fc.assert(
+  it('admits the same sequences of templates once redundant constraints are dropped', async () => {
+    await fc.assert(
       fc.property(cases, one => {
         const dropped: DroppedConstraint[] = []
         const idOrder = reduceIdOrder(counterStateOf(one), constraint => dropped.push(constraint))
@@ -112,10 +112,10 @@ describe('the partial order of node ids', () => {
     expect(restoreDropped([2, 1, 0], dropped)).toEqual([0, 1, 2])
   })
 
-  it('is implied by another exactly when a permutation within classes maps its constraints into the other', () => {
-    const both = fc.tuple(cases, fc.infiniteStream(fc.boolean()), fc.boolean())
+  it('is implied by another exactly when a permutation within classes maps its constraints into the other', async () => {
+    const both = fc.tuple(cases, fc.iterator(fc.boolean()), fc.boolean())
     let found = 0
-    fc.assert(
+    await fc.assert(
       fc.property(both, ([stronger, keeps, swaps]) => {
         const n = stronger.templates.length
         const classOf = stronger.templates.map(template => stronger.templates.indexOf(template))

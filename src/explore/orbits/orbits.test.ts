@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { MachineState } from '../../core/machine.ts'
 import { key } from '../../core/value.ts'
@@ -44,8 +44,8 @@ const lengths = (report: Report) =>
 describe('the search with counter abstraction', () => {
   it.each(thorough ? (['none', 'min', 'max'] as const) : (['min'] as const))(
     'finds the violations of the full search, with equally short counterexamples (%s)',
-    chooses => {
-      fc.assert(
+    async chooses => {
+      await fc.assert(
         fc.property(votersChoices, given => {
           // Turns multiply the orders that the full search must explore, so such models get fewer nodes.
           const choice = { ...given, chooses, nodes: Math.max(2, Math.min(most(given), given.nodes)) }
@@ -88,10 +88,10 @@ describe('the search with counter abstraction', () => {
     },
   )
 
-  it('agrees with the full search on interrupted membership changes', () => {
+  it('agrees with the full search on interrupted membership changes', async () => {
     let compared = 0
     const world = fc.record({ given: votersChoices, abandoned: fc.integer({ min: 1, max: 2 }), chosen: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(world, ({ given, abandoned, chosen }) => {
         const many = !thorough || given.turns || given.answers || abandoned > 1
         const nodes = Math.min(many ? 2 : 3, given.nodes)
@@ -113,8 +113,8 @@ describe('the search with counter abstraction', () => {
     expect(compared).toBeGreaterThan(0)
   })
 
-  it('stores exactly one state for each orbit', () => {
-    fc.assert(
+  it('stores exactly one state for each orbit', async () => {
+    await fc.assert(
       fc.property(votersChoices, given => {
         // Only symmetry reduces this model: it has no crashes, no finite budget, no idle variable and no abstracted
         // field.

@@ -265,7 +265,7 @@ function outcomeKey({ next, breach, signals, emitted, idle }: Outcome): string {
 function everyChoice(cells: readonly Cell[], first: Run, run: (cells: readonly Cell[]) => Run): readonly Run[] {
   const runs: Run[] = []
   const seen: Cell[] = []
-  for (let current = first; current.chosen.length === 1; ) {
+  for (let current = first; current.chosen.length === 1;) {
     const cell = cells.find(candidate => candidate.includes((current.chosen[0] as NodeId) - 1))
     runs.push(current)
     if (!cell || seen.includes(cell)) return runs

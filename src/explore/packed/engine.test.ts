@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { thorough, usually } from '../../testing/random.ts'
 import { noLimits, type Report } from '../results/report.ts'
@@ -20,7 +20,7 @@ function logOf(text: string, options: EngineOptions): { parents: number[]; state
   space.begin()
   const engine = new PackedEngine(space, [], options, silent)
   engine.begin()
-  for (let from = 0; from < engine.count; ) from = engine.expand(from, engine.count)
+  for (let from = 0; from < engine.count;) from = engine.expand(from, engine.count)
   const all = [...Array(engine.count).keys()]
   return {
     parents: all.map(i => engine.parent(i)),
@@ -112,8 +112,8 @@ describe('a search', () => {
 })
 
 describe('the log of states', () => {
-  test('is the same in JavaScript and WebAssembly, word for word', () => {
-    fc.assert(
+  test('is the same in JavaScript and WebAssembly, word for word', async () => {
+    await fc.assert(
       fc.property(world, one => {
         const text = textOf(one)
         expect(logOf(text, { ...now, expand: 'javascript' })).toEqual(logOf(text, now))
@@ -122,8 +122,8 @@ describe('the log of states', () => {
     )
   })
 
-  test('is the same for any number of workers, in either order', () => {
-    fc.assert(
+  test('is the same for any number of workers, in either order', async () => {
+    await fc.assert(
       fc.property(world, fc.integer({ min: 2, max: 5 }), fc.boolean(), (one, size, reversed) => {
         const text = textOf(one)
         expect(logOf(text, { ...now, team: sequentialTeam(size, reversed) })).toEqual(logOf(text, now))

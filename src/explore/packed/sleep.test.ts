@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { thorough, usually } from '../../testing/random.ts'
 import { ballot, closedOf } from '../testing/closed-of.ts'
@@ -19,7 +19,7 @@ function searched(text: string, more: Partial<EngineOptions> = {}) {
   const nothing = { stopped: () => {}, failed: () => {}, mismatched: () => {} }
   const engine = new PackedEngine(space, [], { ...options, ...more }, nothing)
   engine.begin()
-  for (let from = 0; from < engine.count; ) from = engine.expand(from, engine.count)
+  for (let from = 0; from < engine.count;) from = engine.expand(from, engine.count)
   const all = [...Array(engine.count).keys()]
   const log = all.map(i => `${engine.parent(i)} ${engine.tuple(i).join()}`)
   return { asleep: engine.layout.asleep > 0, log, generated: engine.generated }
@@ -52,8 +52,8 @@ const bound = 'within all: forall n in nodes: n.id > 0'
 const commuting: World = { nodes: 2, lossy: '', duplicating: '', reboots: 'reboots <= 1', go: 2, last: 2 }
 
 describe('sleep sets', () => {
-  test('change neither the states, their order, their parents nor the number of transitions', () => {
-    fc.assert(
+  test('change neither the states, their order, their parents nor the number of transitions', async () => {
+    await fc.assert(
       fc.property(world, one => {
         const { asleep, ...found } = searched(textOf(one))
         const { asleep: none, ...plain } = searched(textOf(one, bound))
@@ -64,8 +64,8 @@ describe('sleep sets', () => {
     )
   })
 
-  test('are the same in JavaScript, and for any number of workers', () => {
-    fc.assert(
+  test('are the same in JavaScript, and for any number of workers', async () => {
+    await fc.assert(
       fc.property(world, fc.integer({ min: 2, max: 4 }), (one, size) => {
         const found = searched(textOf(one))
         expect(searched(textOf(one), { expand: 'javascript' })).toEqual(found)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import type { ClosedModel } from '../model/closed.ts'
@@ -72,7 +72,7 @@ test.each(['stream', 'datagram', 'soup'])('a counterexample leads past messages 
   expect(replay(new Space(model, () => {}), found?.path ?? []).steps).toEqual(found?.steps)
 })
 
-test('waiting is the same in any world, in JavaScript, and for several workers', () => {
+test('waiting is the same in any world, in JavaScript, and for several workers', async () => {
   const lossy = fc.constantFrom('', ', lossy <= 1', ', lossy')
   const faulty = fc.tuple(
     fc.constantFrom('datagram', 'soup'),
@@ -81,7 +81,7 @@ test('waiting is the same in any world, in JavaScript, and for several workers',
     fc.constantFrom('', ' crashes <= 1 restarts', ' reboots <= 1', ' partitions <= 1', ' cuts <= 1', ' pauses <= 1'),
   )
   const early = fc.constantFrom('', 'timers early <= 0', 'timers early <= 1')
-  fc.assert(
+  await fc.assert(
     fc.property(faulty, early, fc.boolean(), (links, timers, team) => {
       const model = modelOf(`links ${links.join('')} ${timers}`)
       expectAsReference(model, team ? { team: sequentialTeam(3) } : { expand: 'javascript' })

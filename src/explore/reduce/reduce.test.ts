@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
@@ -112,7 +112,7 @@ describe('a reduced search', () => {
     expect(distinct('TwoPhase5')).toMatchObject({ full: 8832, symmetric: 314 })
   })
 
-  test('has the same verdict in any world of symmetric nodes', () => {
+  test('has the same verdict in any world of symmetric nodes', async () => {
     const small = fc.integer({ min: 0, max: 1 })
     const world = fc.record({
       links: fc.constantFrom('datagram', 'datagram, lossy <= 1', 'soup', 'soup, duplicating', 'stream'),
@@ -126,7 +126,7 @@ describe('a reduced search', () => {
     })
     let compared = 0
     let saved = 0
-    fc.assert(
+    await fc.assert(
       fc.property(world, one => {
         const clauses = [
           `links ${one.links}`,
@@ -153,11 +153,11 @@ describe('a reduced search', () => {
     expect(saved).toBe(compared)
   })
 
-  test('has the same verdict in any world of views, including interrupted rings', () => {
+  test('has the same verdict in any world of views, including interrupted rings', async () => {
     const views = fc.record({ voters: votersChoices, abandoned: fc.integer({ min: 0, max: 1 }) })
     let compared = 0
     let saved = 0
-    fc.assert(
+    await fc.assert(
       fc.property(views, ({ voters, abandoned }) => {
         // In rings that may be interrupted, turns and replies have very many orders.
         const many = abandoned > 0 && (voters.turns || voters.answers)
@@ -179,7 +179,7 @@ describe('a reduced search', () => {
     expect(saved).toBeGreaterThan(compared / 2)
   })
 
-  test('omits only interleavings of independent actions', () => {
+  test('omits only interleavings of independent actions', async () => {
     const node = fc.record({
       to: fc.subarray([1, 2, 3, 4]),
       items: fc.integer({ min: 0, max: 2 }),
@@ -193,7 +193,7 @@ describe('a reduced search', () => {
     })
     let saved = 0
     let compared = 0
-    fc.assert(
+    await fc.assert(
       fc.property(line, one => {
         const [model, closed] = modelOf(pipeline(one))
         const counts = compare(model, closed)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import { noLimits } from '../results/report.ts'
@@ -37,8 +37,8 @@ describe('symmetry stores one state for each orbit', () => {
     expect(counts).toEqual([45, 121, 338])
   })
 
-  test('of any classes, as brute force over all permutations counts them', () => {
-    fc.assert(
+  test('of any classes, as brute force over all permutations counts them', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(1), { minLength: 4, maxLength: 4 }), classOf => {
         const nodes = [...classOf.keys()]
         const allowed = permutations(nodes).filter(to => nodes.every(i => classOf[i] === classOf[to[i] as number]))

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import type { ClosedModel } from '../model/closed.ts'
@@ -80,7 +80,7 @@ const line: Drawn = { edges: edges('01 12 23'), labels: [0, 1, 2, 3] }
 const skipping: Drawn = { ...line, edges: edges('01 13') }
 
 describe('refinement', () => {
-  test('agrees with brute force on random graphs, in the verdict and the length of the counterexample', () => {
+  test('agrees with brute force on random graphs, in the verdict and the length of the counterexample', async () => {
     const verdicts = new Set<boolean>()
     const agrees = fc.property(drawn(4), drawn(8), fc.boolean(), (concrete, other, alike) => {
       const abstract = alike ? { ...other, labels: concrete.labels } : other
@@ -88,7 +88,7 @@ describe('refinement', () => {
       expect(length !== undefined && length > longest ? undefined : length).toBe(shortestViolation(concrete, abstract))
       verdicts.add(length === undefined)
     })
-    fc.assert(agrees, { numRuns: usually(25) })
+    await fc.assert(agrees, { numRuns: usually(25) })
     expect(verdicts.size).toBe(2)
   }, 120_000)
 

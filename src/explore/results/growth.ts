@@ -121,7 +121,7 @@ function knownMeasure([shape, value]: Part): Measure | undefined {
 
 /** It does not recurse, because a value that grows without bound may be deeper than the call stack. */
 function measureOf(whole: Part): Measure {
-  for (const waiting = knownMeasure(whole) ? [] : [whole]; waiting.length > 0; ) {
+  for (const waiting = knownMeasure(whole) ? [] : [whole]; waiting.length > 0;) {
     const [given, value] = waiting.at(-1) as Part
     const shape = given.kind === 'option' ? given.of : given
     const inner = partsOf(shape, value)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { explore } from '../search/search.ts'
 import { ballot, census, closedOf } from '../testing/closed-of.ts'
@@ -74,10 +74,10 @@ describe('a replay', () => {
     expect(stuck?.choices).toBeGreaterThan(0)
   })
 
-  test('of any path gives the same steps every time, whatever was explored before', () => {
+  test('of any path gives the same steps every time, whatever was explored before', async () => {
     const model = closedOf(lossy)
     const used = new Space(model, () => {})
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(12), { maxLength: 12 }), path => {
         expect(replay(used, path)).toEqual(replay(new Space(model, () => {}), path))
       }),

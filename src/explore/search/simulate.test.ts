@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { replay } from '../results/path.ts'
 import { noLimits } from '../results/report.ts'
@@ -40,8 +40,8 @@ describe('random walks', () => {
     expect([1, 2, 3, 4].map(seed => walk(seed).steps)).not.toEqual(Array(4).fill(walk(1).steps))
   })
 
-  test('find the violation that a search finds, and shrink a short one to the same length', () => {
-    fc.assert(
+  test('find the violation that a search finds, and shrink a short one to the same length', async () => {
+    await fc.assert(
       fc.property(worlds, fc.integer({ min: 0, max: 1000 }), (world, seed) => {
         const model = closedOf(ballots(world, nobody))
         const { found } = ended(simulating(model, { seed, runs: 500, depth: 80 }, noLimits))
@@ -71,9 +71,9 @@ describe('random walks', () => {
 })
 
 describe('a shrunk run', () => {
-  test('violates the same property, can be replayed, and needs each of its steps', () => {
+  test('violates the same property, can be replayed, and needs each of its steps', async () => {
     let shrunk = 0
-    fc.assert(
+    await fc.assert(
       fc.property(worlds, fc.array(fc.nat({ max: 1000 }), { minLength: 10, maxLength: 60 }), (world, choices) => {
         const space = new Space(closedOf(ballots(world, nobody)), () => {})
         const checker = new SafetyChecker(space)
@@ -113,8 +113,8 @@ function wander(space: Space, checker: SafetyChecker, choices: readonly number[]
 }
 
 describe('a depth-first search', () => {
-  test('visits the same states as a breadth-first search', () => {
-    fc.assert(
+  test('visits the same states as a breadth-first search', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         const model = closedOf(
           ballots(world, 'sometimes won: exists n in nodes: n.phase == Done').replace('<= 2', '<= 1'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
 import { thorough, usually } from '../../testing/random.ts'
@@ -80,8 +80,8 @@ model Words {
 }`
 
 describe('ranks produce the report of a single process', () => {
-  test('of random models', () => {
-    fc.assert(
+  test('of random models', async () => {
+    await fc.assert(
       fc.property(drawn, ({ links, fault, more, last, states, size, shards, expand }) => {
         const text = ballots(3, [`links ${links}`, fault, 'operator Go at any node <= 3'], `${properties}\n${more}`)
         const model = closedOf(text.replace('last: int = 1', `last: int = ${last}`))

@@ -138,7 +138,7 @@ export class SpreadSearch extends Search {
   /** Runs a collective operation, and yields progress while it waits for other ranks. The loss of a rank ends the search like a limit. */
   *#waiting<T>(together: Collective<T>): Generator<Progress, T> {
     try {
-      for (let now: Progress | undefined; ; ) {
+      for (let now: Progress | undefined; ;) {
         const { done, value } = together.next()
         if (done) return value
         now ??= this.progress(this.parent)

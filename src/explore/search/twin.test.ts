@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import { noLimits } from '../results/report.ts'
@@ -43,9 +43,9 @@ describe('compared with the naive model checker', () => {
     always apart: healed or not connected(1, 2)
     always still: forall n in nodes: not n.paused or n.phase != Waiting`
 
-  test('any world with links has the same states, successors, depth and shortest violations', () => {
+  test('any world with links has the same states, successors, depth and shortest violations', async () => {
     const world = fc.record({ links, faults, early: few, asked: fc.integer({ min: 1, max: 2 }), acts })
-    fc.assert(
+    await fc.assert(
       fc.property(world, one => {
         const all = [
           `links ${one.links.transport}${one.links.lossy}${one.links.duplicating}`,
@@ -60,7 +60,7 @@ describe('compared with the naive model checker', () => {
     )
   })
 
-  test('any timed world has the same results', () => {
+  test('any timed world has the same results', async () => {
     const world = fc.record({
       links,
       faults,
@@ -69,7 +69,7 @@ describe('compared with the naive model checker', () => {
       again: fc.constantFrom('2s', '2500ms', '1s .. 3s'),
       acts,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(world, one => {
         const all = [
           `links ${one.links.transport}${one.links.lossy}${one.links.duplicating}${one.delay}`,
@@ -84,7 +84,7 @@ describe('compared with the naive model checker', () => {
     )
   })
 
-  test('any world with notices of broken connections has the same results', () => {
+  test('any world with notices of broken connections has the same results', async () => {
     const told = `signal Lost(peer: Node)\n${ballot}`.replace(
       '  on again in Waiting',
       `on Lost(peer) in Waiting { heard := heard - { peer } }
@@ -92,7 +92,7 @@ describe('compared with the naive model checker', () => {
        on again in Waiting`,
     )
     const world = fc.record({ faults, delay: fc.constantFrom('', ', delay 0s .. 1s'), early: few, acts })
-    fc.assert(
+    await fc.assert(
       fc.property(world, one => {
         const all = [
           `links stream, notice Lost${one.delay}`,
@@ -107,9 +107,9 @@ describe('compared with the naive model checker', () => {
     )
   })
 
-  test('any timed world of views has the same results', () => {
+  test('any timed world of views has the same results', async () => {
     const views = fc.record({ faults, drift: fc.constantFrom('', ', drift 1 in 2'), boots: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(views, one => {
         const { restarts, ...others } = { ...one.faults, pauses: 0 }
         compareWithTwin(`${census}
@@ -148,7 +148,7 @@ describe('compared with the naive model checker', () => {
     compareWithTwin(ballots(3, ['links soup, duplicating', 'operator Go at any node', 'reboots <= 1'], oneWins))
   })
 
-  test('any world of views has the same states, successors, depth and shortest violations', () => {
+  test('any world of views has the same states, successors, depth and shortest violations', async () => {
     const views = fc.record({
       nodes: fc.integer({ min: 1, max: 3 }),
       crashes: few,
@@ -156,7 +156,7 @@ describe('compared with the naive model checker', () => {
       partitions: fc.integer({ min: 0, max: 2 }),
       reboots: few,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(views, one => {
         compareWithTwin(`${census}
           model Views {

@@ -46,7 +46,7 @@ export class Batches {
 
   /** `mostMisses` is the largest number of cache misses in one pass. */
   done({ from, to, rounds }: Batch, mostMisses: number): void {
-    for (let expanded = from; expanded < to; ) {
+    for (let expanded = from; expanded < to;) {
       expanded = Math.min(to, expanded + this.#size)
       this.#size = nextRound(this.#size, mostMisses >= maxNotes, expanded)
     }

@@ -143,7 +143,7 @@ export class SpreadEngine {
   /** Fetches the path to a state from the owners, for `parent` and `tuple`. */
   *trace(index: number): Collective<void> {
     const path = []
-    for (let at = index; at >= 0 && !this.#traced.has(at); ) {
+    for (let at = index; at >= 0 && !this.#traced.has(at);) {
       const found = yield* this.#visited.find(at)
       path.push({ at, ...found })
       at = found.parent
@@ -179,7 +179,7 @@ export class SpreadEngine {
     const { rounds } = this.#expander
     const count = this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
     let [mostMisses, isInOrder] = [0, true]
-    for (rounds.begin(0, count); ; ) {
+    for (rounds.begin(0, count); ;) {
       const notes = rounds.expand()
       const { stored, generated } = rounds.result()
       const all = yield* gatherNamed(this.#ranks, {

@@ -79,7 +79,7 @@ export class Visited {
   /** Sends every state to its owner. `source` returns this rank's states of a page, and is called in page order. */
   *distribute(source: (page: number) => Int32Array, sort: Sort, expected: number): Collective<void> {
     const shards = this.#shards
-    for (let from = 0; from < this.pages.length; ) {
+    for (let from = 0; from < this.pages.length;) {
       const end = (this.pages[from] as Page).first + transferLimit.states * this.#ranks.size
       const some = this.pages.slice(from, from + transferLimit.pages).filter(page => page.first < end)
       const sorted = some.map((_, i) => sort(source(from + i)).map(piece => piece.slice()))

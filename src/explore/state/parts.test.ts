@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { List, mapOf, rec, setOf } from '../../core/value.ts'
 import { difference, show } from '../model/difference.ts'
@@ -10,8 +10,8 @@ import { World } from './surroundings.ts'
 const small = fc.nat(40)
 
 describe('tables', () => {
-  test('a pair table is a map of pairs', () => {
-    fc.assert(
+  test('a pair table is a map of pairs', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(5000), fc.nat(5000)), { maxLength: 3000 }), pairs => {
         const table = new PairTable()
         const twin = new Map<string, number>()
@@ -30,8 +30,8 @@ describe('tables', () => {
     )
   })
 
-  test('a trie distinguishes sequences, including prefixes', () => {
-    fc.assert(
+  test('a trie distinguishes sequences, including prefixes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(small, { maxLength: 5 })), sequences => {
         const trie = new Trie()
         const ids = new Map(sequences.map(one => [one.join(), one.reduce((id, part) => trie.follow(id, part), 0)]))
@@ -48,9 +48,9 @@ describe('tables', () => {
     expect([interner.size, interner.at(2)]).toEqual([3, 'C'])
   })
 
-  test('a store compares all fields of a state, even if hashes collide', () => {
+  test('a store compares all fields of a state, even if hashes collide', async () => {
     const states = fc.array(fc.tuple(small, small, small), { maxLength: 400 })
-    fc.assert(
+    await fc.assert(
       fc.property(states, fc.boolean(), (list, collide) => {
         const store = new Store(3)
         const twin = new Map<string, number>()
@@ -101,17 +101,17 @@ describe('an inbox', () => {
     ])
   })
 
-  test('does not depend on the order of arrival, except in a stream between messages of one sender', () => {
+  test('does not depend on the order of arrival, except in a stream between messages of one sender', async () => {
     const lists = fc.array(fc.nat(39), { maxLength: 6 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom<Transport>('datagram', 'soup'), lists, (transport, list) => {
         expect(filled(transport, list).contents).toEqual(filled(transport, list.toReversed()).contents)
       }),
     )
   })
 
-  test('is unchanged after a message is added and removed', () => {
-    fc.assert(
+  test('is unchanged after a message is added and removed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(39), { maxLength: 6 }), fc.nat(39), (list, input) => {
         const { inboxes, id } = filled('datagram', list)
         expect(inboxes.remove(inboxes.add(id, input), input)).toBe(id)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** A machine over views, and the world in which it is explored. */
 export interface Voters {

@@ -18,7 +18,7 @@ export interface Run {
  */
 export function shrink(space: Space, checker: SafetyChecker, run: Run, tick: () => boolean = () => true): Run {
   let best = run
-  for (let parts = 2; best.keys.length > 1 && tick(); ) {
+  for (let parts = 2; best.keys.length > 1 && tick();) {
     const size = Math.ceil(best.keys.length / parts)
     const smaller = without(space, checker, best, size, tick)
     if (smaller) {

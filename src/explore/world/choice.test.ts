@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { branchesOf, choose, mostBranches } from '../../core/choice.ts'
 import { check } from '../../lang/check.ts'
@@ -45,7 +45,7 @@ function dice(chooses: boolean, nodes: number, world: string, more: string): str
 }
 
 describe('a choice in a handler', () => {
-  test('reaches the states that a choice by the operator reaches, in any world and engine', () => {
+  test('reaches the states that a choice by the operator reaches, in any world and engine', async () => {
     const worlds = fc.record({
       links: fc.constantFrom(
         'links datagram, lossy <= 1',
@@ -60,7 +60,7 @@ describe('a choice in a handler', () => {
       const { verdict, distinct, depth, findings } = search(dice(...args))
       return { verdict, distinct, depth, lengths: findings.map(one => one.length) }
     }
-    fc.assert(
+    await fc.assert(
       fc.property(worlds, ({ links, fault, invariant }) => {
         const world = `${links} ${fault}`
         expect(outcome(true, 2, world, invariant)).toEqual(outcome(false, 2, world, invariant))

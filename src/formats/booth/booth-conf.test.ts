@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { advise } from '../../advise/booth/advise.ts'
 import { memberId } from './address.ts'
@@ -8,8 +8,8 @@ const members = 'site = 192.0.2.1\nsite = 192.0.2.2\narbitrator = 192.0.2.3\n'
 const read = (text: string) => readBoothConf(text, 'booth.conf')
 
 describe('a booth.conf', () => {
-  test('that is too slow for its renewals is refused at the line to change, and each value that is proposed works', () => {
-    fc.assert(
+  test('that is too slow for its renewals is refused at the line to change, and each value that is proposed works', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 900 }),
         fc.integer({ min: 1, max: 60 }),
@@ -32,7 +32,7 @@ describe('a booth.conf', () => {
     )
   })
 
-  test('is read from any text, with spans inside the text', () => {
+  test('is read from any text, with spans inside the text', async () => {
     const word = fc.constantFrom(
       'site',
       'ticket',
@@ -49,7 +49,7 @@ describe('a booth.conf', () => {
       '\0',
       'x',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 60 }), words => {
         const text = words.join('')
         const { conf, diagnostics } = read(text)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readAgentMetadata } from './agent-metadata.ts'
 
@@ -12,10 +12,10 @@ test('metadata is read behind its document type', () => {
   })
 })
 
-test('damaged metadata yields no parameter that it does not name', () => {
+test('damaged metadata yields no parameter that it does not name', async () => {
   const property = fc.property(fc.nat(output.length), fc.nat(20), fc.string(), (at, count, noise) => {
     const damaged = output.slice(0, at) + noise + output.slice(at + count)
     for (const { name } of readAgentMetadata(damaged)?.parameters ?? []) expect(damaged).toContain(name)
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })

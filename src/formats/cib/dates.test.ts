@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { holdsAt, nextChanges, valueOfUnit } from '../../../gen/policy/dates.ts'
 import { rec } from '../../core/value.ts'
@@ -12,8 +12,8 @@ const spec = (ranges: Record<string, string>) => date({ operation: 'date_spec' }
 const holds = (expression: ReturnType<typeof date>, ...times: string[]) =>
   times.map(time => expression && holdsAt(expression, at(time)))
 
-test("the spec's calendar agrees with JavaScript's", () => {
-  fc.assert(
+test("the spec's calendar agrees with JavaScript's", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -3e9, max: 2.5e11 }), seconds => {
       const js = new Date(seconds * 1000)
       const units = ['Years', 'Months', 'MonthDays', 'Hours', 'Minutes', 'Seconds', 'WeekDays'] as const
@@ -65,7 +65,7 @@ test('a date without a zone and a date_spec are in local time', () => {
   expect(expressions.map(one => one && holdsAt(one, morningInIndia))).toEqual([true, false, true, true, false])
 })
 
-test('no expression changes before its next change', () => {
+test('no expression changes before its next change', async () => {
   const expressions = [
     spec({ minutes: '10-19' }),
     spec({ hours: '9-16', weekdays: '1-5' }),
@@ -73,7 +73,7 @@ test('no expression changes before its next change', () => {
     date({ start: '2030-05-01 10:00', end: '2030-05-02 10:00Z' }),
   ]
   const times = fc.tuple(fc.integer({ min: 0, max: 400_000 }), fc.constantFrom(0, 19_800, -12_600), fc.nat())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...expressions), times, (expression, [after, offset, pick]) => {
       const utc = at('2030-04-30').utc + after
       const next = Math.min(utc + 500_000, ...nextChanges(expression as never, rec({ utc, offset })).items)
@@ -98,9 +98,9 @@ test('a duration counts calendar months', () => {
   for (const text of ['', 'P', 'PT', '5m', '300', 'P1', 'PT1.5S', 'P-1D']) expect(after(text)).toBeUndefined()
 })
 
-test('any text is a date expression that can be evaluated, or none', () => {
+test('any text is a date expression that can be evaluated, or none', async () => {
   const word = fc.oneof(fc.string(), fc.stringMatching(/^-?\d{1,22}(-\d{0,12})?$/), fc.constant('2030-05-01'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('gt', 'lt', 'in_range', 'date_spec'), word, word, (operation, start, more) => {
       const inner = element(operation === 'date_spec' ? operation : 'duration', { years: more, hours: more })
       const expression = readDate(element('date_expression', { operation, start }, [inner]))

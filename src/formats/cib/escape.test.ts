@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { SaxesParser } from 'saxes'
 import { expect, test } from 'vitest'
 import { seed, usually } from '../../testing/random.ts'
@@ -26,13 +26,13 @@ test('only the characters that XML 1.0 excludes are replaced', () => {
   expect(allowed.map(xmlCharacters)).toEqual(allowed)
 })
 
-test('attributes, text and comments are well-formed with any characters', () => {
+test('attributes, text and comments are well-formed with any characters', async () => {
   const property = fc.property(fc.string({ unit: fc.constantFrom(...excluded, ...allowed) }), text => {
     const tree = element('a', { value: text }, [element('#text', { text }), element('#comment', { text })])
     expect(valueIn(printVerbatim(tree))).toBe(xmlCharacters(text))
     expect(valueIn(printXml(tag('a', { value: text })))).toBe(xmlCharacters(text))
   })
-  fc.assert(property, { seed, numRuns: usually(200) })
+  await fc.assert(property, { seed, numRuns: usually(200) })
 })
 
 test('a digest still distinguishes excluded characters', () => {

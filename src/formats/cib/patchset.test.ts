@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { applyPatchset, diffOf } from './patchset.ts'
 import { ambiguousTrees, plainTrees } from './testing/trees.ts'
@@ -8,8 +8,8 @@ import type { Element } from './xml.ts'
 const read = (text: string) => readVerbatim(text, 'patch').root as Element
 const canonical = (root: Element): unknown => [root.name, { ...root.attributes }, root.children.map(canonical)]
 
-test('the patchset between two trees, printed and read, turns the first into the second and leaves it as it was', () => {
-  fc.assert(
+test('the patchset between two trees, printed and read, turns the first into the second and leaves it as it was', async () => {
+  await fc.assert(
     fc.property(ambiguousTrees, ambiguousTrees, (before, after) => {
       const text = printVerbatim(before)
       const result = applyPatchset(before, read(printVerbatim(diffOf(before, after))))
@@ -20,9 +20,9 @@ test('the patchset between two trees, printed and read, turns the first into the
   )
 })
 
-test('a damaged patchset, or one for another tree, gives a tree or an error with its position', () => {
+test('a damaged patchset, or one for another tree, gives a tree or an error with its position', async () => {
   const damage = fc.tuple(fc.nat(), fc.nat(12), fc.constantFrom('', '9', '-', '/', "'", ']', 'move', 'delete', 'cib'))
-  fc.assert(
+  await fc.assert(
     fc.property(plainTrees, plainTrees, plainTrees, damage, (before, after, other, [at, length, put]) => {
       const text = printVerbatim(diffOf(before, after))
       const starts = [...text.matchAll(/(?<=(?:operation|path|position|format)=")|(?<=@id=')/g)].map(one => one.index)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Element, eachChild, readXml, within } from './xml.ts'
 
@@ -31,8 +31,8 @@ const damage = fc.constantFrom(
   '<other/>',
 )
 
-test('skimmed histories equal the parsed ones, including positions and errors', () => {
-  fc.assert(
+test('skimmed histories equal the parsed ones, including positions and errors', async () => {
+  await fc.assert(
     fc.property(status, damage, fc.nat(), (whole, inserted, where) => {
       const at = where % whole.length
       for (const text of [whole, whole.slice(0, at) + inserted + whole.slice(at)])

@@ -20,7 +20,7 @@ export class PlainHistories {
 
   /** Returns the end offset of the plain histories that begin at `from`. */
   end(from: number): number {
-    for (let at = from; ; ) {
+    for (let at = from; ;) {
       const next = this.#afterResource(at)
       if (next < 0) return at
       at = next
@@ -35,7 +35,7 @@ export class PlainHistories {
       const { line, column } = positionOf(at)
       return { name: tags.name, attributes: tags.attributesAt(text, at), children: [], line, column }
     }
-    for (let at = from; at < upTo; ) {
+    for (let at = from; at < upTo;) {
       const resource = element(this.#resources, skipWhitespace(text, at))
       at = this.#resources.end
       if (!isEmpty(text, at)) {

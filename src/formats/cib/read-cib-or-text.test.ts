@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { factsOf } from '../../../conformance/suites/cib-texts/facts.ts'
 import { actionsOf, decide } from '../../policy/decide.ts'
@@ -230,7 +230,7 @@ test('a resource cannot contain itself', () => {
   expect(messagesOf('group g h\ngroup h g\nclone c c', 'CB008')).toHaveLength(2)
 })
 
-test('any mixture of lines and words is read or refused, with positions inside the text', () => {
+test('any mixture of lines and words is read or refused, with positions inside the text', async () => {
   const all = [...Object.values(texts), status, 'constructor __proto__'].join('\n')
   const line = fc.tuple(fc.constantFrom(...all.split('\n')), fc.nat(15), fc.constantFrom(...all.split(/\s+/)))
   const changed = line.map(([text, at, word]) =>
@@ -239,7 +239,7 @@ test('any mixture of lines and words is read or refused, with positions inside t
       .map((own, i) => (i === at ? word : own))
       .join(' '),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(changed, { minLength: 8, maxLength: 30 }), lines => {
       const text = lines.join('\n')
       const { root, diagnostics } = readCibOrText(text, 'post')

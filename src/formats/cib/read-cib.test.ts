@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readBoolean, readMs, readNumber, readRole, readScore, readThousandths } from './data-types.ts'
 import { readInstant } from './dates.ts'
@@ -47,7 +47,7 @@ describe('a broken CIB', () => {
     ])
   })
 
-  test('never throws, and every diagnostic has a position', () => {
+  test('never throws, and every diagnostic has a position', async () => {
     const piece = fc.constantFrom(
       '<cib>',
       '</cib>',
@@ -61,7 +61,7 @@ describe('a broken CIB', () => {
       '\n',
       '=',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(piece, fc.string()), { maxLength: 12 }), parts => {
         const { root, diagnostics } = readCib(parts.join(''), 'cib.xml')
         expect(root !== undefined || diagnostics.length > 0).toBe(true)

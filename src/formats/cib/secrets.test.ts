@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCibOrText } from './read-cib-or-text.ts'
 import { concealing, isSecretName, masked } from './secrets.ts'
@@ -35,13 +35,13 @@ test.each([
   expect(masked(text.replace(/[[\]]/g, ''))).toBe(text.replace(/\[(.*?)\]/g, (_, one) => '*'.repeat(one.length)))
 })
 
-test('masking keeps every line and column', () => {
+test('masking keeps every line and column', async () => {
   const piece = fc.constantFrom(...'<nvpair | name=| value=|password|=|"|\'|/>|\n|\\|://|:|@|x| '.split('|'))
   const property = fc.property(fc.array(piece, { maxLength: 40, size: 'max' }), pieces => {
     const text = pieces.join('')
     expect(masked(text).replace(/./g, '.')).toBe(text.replace(/./g, '.'))
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 test('output loses the values of secret parameters, and secrets within other values', () => {

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { archiveLimits, contentsOf, isArchive } from './archive.ts'
 import { bytesOf, headOf, piecesOf } from './files.ts'
@@ -83,7 +83,7 @@ test('archives in archives are read, and each limit is named when it is reached'
 
 test('a damaged archive yields the readable files, and a gap for the rest', async () => {
   const whole = [readFileSync(tar('d.tar', 'report')), readFileSync(tar('d.tar.gz', 'report'))]
-  const damage = fc.asyncProperty(fc.constantFrom(...whole), fc.nat(), fc.boolean(), async (bytes, place, cut) => {
+  const damage = fc.property(fc.constantFrom(...whole), fc.nat(), fc.boolean(), async (bytes, place, cut) => {
     const copy = Buffer.from(cut ? bytes.subarray(0, place % bytes.length) : bytes)
     if (!cut) copy.writeUInt8(copy.readUInt8(place % copy.length) ^ 0x55, place % copy.length)
     writeFileSync(at('damaged'), copy)
@@ -165,7 +165,7 @@ for (const program of ['zstd', 'lz4'])
     const packed = execFileSync(program, ['-c'], { input: log })
     const frame = fc.tuple(fc.nat(15), fc.uint8Array()).map(([variant, data]) => skippableFrame(variant, data))
     let count = 0
-    const property = fc.asyncProperty(fc.array(frame, { maxLength: 3 }), async frames => {
+    const property = fc.property(fc.array(frame, { maxLength: 3 }), async frames => {
       // Decompressed content stays in memory under its file name, so each run needs a new name.
       const file = at(`skippable-${count++}.${program}`)
       writeFileSync(file, Buffer.concat([...frames, packed, ...frames, packed]))

@@ -302,7 +302,7 @@ class Walk {
     }
     await this.attempt(label, () => read({ [Symbol.asyncIterator]: () => ({ next }) }))
     over = true
-    for (let piece = await last; !piece?.done; ) piece = await rest.next()
+    for (let piece = await last; !piece?.done;) piece = await rest.next()
   }
 
   /** Reserves memory for a spare file. At the limit all spare files are dropped, since an incomplete set is useless. */

@@ -57,7 +57,7 @@ export function verbatimBytesOf(file: string, maxBytes: number): Uint8Array {
     if (stats.size > maxBytes) throw tooLarge
     // The operating system commits only the pages that are written.
     const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : maxBytes) + 1)
-    for (let size = 0; size <= maxBytes; ) {
+    for (let size = 0; size <= maxBytes;) {
       const read = readSync(open, bytes, size, bytes.length - size, null)
       if (read === 0) return bytes.subarray(0, size)
       size += read

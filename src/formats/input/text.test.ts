@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
 import { isArchive } from './archive.ts'
 import { notConfiguration, targetKind } from './detect.ts'
@@ -23,16 +23,16 @@ function saved(name: string, bytes: Uint8Array): string {
 const anyText = fc.string({ unit: 'binary' }).map(text => `a${text.replace(/[\0\ufffd]/g, '')}`)
 const cib = '<cib><configuration name="Müller €"/></cib>\n'
 
-test('a text is the same in UTF-8 and in both forms of UTF-16', () => {
+test('a text is the same in UTF-8 and in both forms of UTF-16', async () => {
   const property = fc.property(anyText, text => {
     const utf16 = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le')
     for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16(), utf16().swap16()])
       expect(textIn(bytes)).toBe(text)
   })
-  fc.assert(property, { seed: 71 })
+  await fc.assert(property, { seed: 71 })
 })
 
-test('damaged bytes give a text that has exactly these bytes, or a position', () => {
+test('damaged bytes give a text that has exactly these bytes, or a position', async () => {
   const property = fc.property(anyText, fc.uint8Array({ maxLength: 4 }), anyText, (before, damage, after) => {
     const bytes = Buffer.concat([Buffer.from(before), damage, Buffer.from(after)])
     let text: string
@@ -43,7 +43,7 @@ test('damaged bytes give a text that has exactly these bytes, or a position', ()
     }
     expect(Buffer.from(text)).toEqual(bytes)
   })
-  fc.assert(property, { seed: 72 })
+  await fc.assert(property, { seed: 72 })
 })
 
 test('a refusal has the position and the cause', () => {

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { deflateSync, inflateSync } from 'node:zlib'
+import { deflateSync, inflateSync, zstdDecompressSync } from 'node:zlib'
 import { bunzip } from '../packed.ts'
 import { type Data, MAX_MESSAGE } from './frame.ts'
 import { unlzo } from './lzo.ts'
@@ -23,9 +23,6 @@ interface Lz4 {
 }
 
 const require = createRequire(import.meta.url)
-// The other libraries are loaded at their first use. This one cannot be loaded synchronously.
-const zstd = require('@foxglove/wasm-zstd') as { readonly isLoaded: Promise<void>; readonly decompress: Decoder }
-await zstd.isLoaded
 
 const decoders: Readonly<Record<Model, Decoder>> = {
   none: bytes => bytes,
@@ -35,7 +32,7 @@ const decoders: Readonly<Record<Model, Decoder>> = {
   lzo2: unlzo,
   lzma: unxz,
   bzip2: bunzip,
-  zstd: zstd.decompress,
+  zstd: (bytes, most) => zstdDecompressSync(bytes, { maxOutputLength: most }),
 }
 
 /** Returns `undefined` for an unknown model, detectable corruption, or a result longer than `MAX_MESSAGE`. Never throws. */

@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, createHmac } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compress, decompress, MODELS, type Model } from './compression.ts'
 import { CIPHERS, HASHES, openFrame, sealer } from './crypto.ts'
@@ -47,12 +47,12 @@ describe('frames', () => {
     expect(pingTimeMs(pingTime(3001.5))).toBe(3001.5)
   })
 
-  test('are read as they were written', () => {
-    fc.assert(fc.property(frames, frame => void expect(decodeFrame(encodeFrame(frame))).toEqual(frame)))
+  test('are read as they were written', async () => {
+    await fc.assert(fc.property(frames, frame => void expect(decodeFrame(encodeFrame(frame))).toEqual(frame)))
   })
 
-  test('are refused or in range when damaged', () => {
-    fc.assert(
+  test('are refused or in range when damaged', async () => {
+    await fc.assert(
       fc.property(frames.map(one => encodeFrame(one)).chain(damaged), wrong => {
         const frame = decodeFrame(wrong)
         return (
@@ -68,8 +68,8 @@ describe('sealing', () => {
   const all = CIPHERS.flatMap(cipher => HASHES.slice(1).map(hash => sealer({ cipher, hash }, key)))
   const sealers = fc.constantFrom(...all)
 
-  test('is undone by opening, and has the predicted length', () => {
-    fc.assert(
+  test('is undone by opening, and has the predicted length', async () => {
+    await fc.assert(
       fc.property(sealers, frames, (one, frame) => {
         const sealed = one.seal(encodeFrame(frame))
         expect(sealed.length).toBe(sealedLength(one, encodeFrame(frame).length))
@@ -78,10 +78,10 @@ describe('sealing', () => {
     )
   })
 
-  test('agrees with a new cipher for each datagram, and repeats no IV', () => {
+  test('agrees with a new cipher for each datagram, and repeats no IV', async () => {
     const { seal, open } = sealer({ cipher: 'aes192', hash: 'sha1' }, key)
     const aes = ['aes-192-cbc', key.subarray(0, 24)] as const
-    fc.assert(
+    await fc.assert(
       fc.property(bytes(1, 70), bytes(16, 16), (frame, iv) => {
         const cipher = createCipheriv(...aes, iv)
         const body = Buffer.concat([iv, cipher.update(frame), cipher.final()])
@@ -94,15 +94,15 @@ describe('sealing', () => {
     expect(new Set(Array.from({ length: 600 }, () => seal(key).subarray(0, 16).join())).size).toBe(600)
   })
 
-  test('lets no damage through', () => {
+  test('lets no damage through', async () => {
     const wrong = sealers.chain(one => damaged(one.seal(key.subarray(0, 30))).map(one.open))
-    fc.assert(fc.property(wrong, opened => opened === undefined))
+    await fc.assert(fc.property(wrong, opened => opened === undefined))
   })
 
-  test('leaves the room that corosync reports', () => {
+  test('leaves the room that corosync reports', async () => {
     expect(dataMtu({ cipher: 'none', hash: 'none' }, 1500, 6)).toBe(1426)
     expect(dataMtu({ cipher: 'aes256', hash: 'sha256' }, 1500, 4)).toBe(1397)
-    fc.assert(
+    await fc.assert(
       fc.property(sealers, fc.integer({ min: 576, max: 9000 }), (one, mtu) => {
         const most = largestFrame(one, mtu, 4)
         return wireSize(one, most, 4) <= mtu && wireSize(one, most + 1, 4) > mtu
@@ -116,11 +116,11 @@ describe('fragments', () => {
     split({ ...head, seq, payload: Buffer.alloc(size) }, size / 2) as [Data, Data]
   const finished = (all: readonly Data[]) => all.map(reassembly().add).filter(one => one !== undefined)
 
-  test('give their message in any order, with copies', () => {
+  test('give their message in any order, with copies', async () => {
     const payload = Buffer.from('the token goes round')
     const parts = split({ ...head, payload }, 3)
     const sent = [...parts, ...parts.slice(1)]
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.shuffledSubarray(sent, { minLength: sent.length }),
         all => void expect(finished(all)).toEqual([payload]),
@@ -147,10 +147,10 @@ describe('compression', () => {
     readFileSync(new URL('testing/compressed.json', import.meta.url), 'utf8'),
   )
 
-  test.each(Object.entries(samples))('%s is read, up to the longest message', (name, { fits, tooLong }) => {
+  test.each(Object.entries(samples))('%s is read, up to the longest message', async (name, { fits, tooLong }) => {
     const read = (packed: Uint8Array) => decompress(MODELS.indexOf(name as Model), packed)
     expect(read(Buffer.from(tooLong, 'base64'))).toBeUndefined()
-    fc.assert(
+    await fc.assert(
       fc.property(damaged(Buffer.from(fits, 'base64')), wrong => (read(wrong)?.length ?? 0) <= MAX_MESSAGE),
       { numRuns: 30 },
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import { decodePacket } from './decode-packet.ts'
@@ -45,15 +45,15 @@ describe('a packet', () => {
     expect(decoded(hex(old))).toEqual({ kind: 'EncapsulatedMcast', ...fields, old: inner })
     expect(shown(encodePacket(decoded(hex(old))))).toBe(old)
   })
-  test('survives a round trip, and so do its bytes', () => {
+  test('survives a round trip, and so do its bytes', async () => {
     const run = (one: Packet) => {
       const bytes = encodePacket(one)
       expect(decoded(bytes)).toEqual(one)
       expect(encodePacket(decoded(bytes))).toEqual(bytes)
     }
-    fc.assert(fc.property(packet, run), { numRuns: usually(1000) })
+    await fc.assert(fc.property(packet, run), { numRuns: usually(1000) })
   })
-  test('of a big endian machine reads the same; written back it is little endian, but for multicasts', () => {
+  test('of a big endian machine reads the same; written back it is little endian, but for multicasts', async () => {
     const run = (one: Packet) => {
       const little = one.kind === 'Mcast' ? { ...one, order: 'little' as const } : one
       const big = swapped(encodePacket(little))
@@ -61,7 +61,7 @@ describe('a packet', () => {
       expect(decoded(big)).toEqual(expected)
       expect(encodePacket(decoded(big))).toEqual(one.kind === 'Mcast' ? big : encodePacket(one))
     }
-    fc.assert(fc.property(packet, run), { numRuns: usually(1000) })
+    await fc.assert(fc.property(packet, run), { numRuns: usually(1000) })
   })
   test.each([
     ['a ring sequence beyond exact numbers', { kind: 'HoldCancel', header, ring: { rep: 1, seq: 2 ** 53 } }],
@@ -113,7 +113,7 @@ describe('bytes', () => {
   ])('of %s are refused with the reason and the offset', (_, text, refused, at) => {
     expect(decodePacket(hex(text))).toEqual({ refused, at })
   })
-  test('of any kind never throw, and accepted bytes round-trip', () => {
+  test('of any kind never throw, and accepted bytes round-trip', async () => {
     const start = fc.constantFrom('70c003', 'c07003').chain(magic =>
       fc.tuple(fc.integer({ min: 0, max: 6 }), fc.uint8Array({ maxLength: 120 })).map(([type, more]) => {
         return Uint8Array.from([...hex(magic), type, ...more])
@@ -135,7 +135,7 @@ describe('bytes', () => {
       if (bytes[0] === 0x70 || found.packet.kind === 'Mcast') expect(again).toEqual(bytes)
       else expect(decoded(again)).toEqual(found.packet)
     }
-    fc.assert(fc.property(any, run), { numRuns: usually(5000) })
+    await fc.assert(fc.property(any, run), { numRuns: usually(5000) })
     expect(accepted).toBeGreaterThan(usually(500))
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   decodeGroupMessage,
@@ -26,11 +26,11 @@ describe('a payload', () => {
     expect(Buffer.from(encodePayload(made, 'little')).toString('hex')).toBe('0000000002010200' + '01000200' + 'aabbcc')
     expect(Buffer.from(encodePayload(made, 'big')).toString('hex')).toBe('0000000002010002' + '00010002' + 'aabbcc')
   })
-  test('survives a round trip', () => {
+  test('survives a round trip', async () => {
     const run = (made: Payload, way: 'little' | 'big') => {
       expect(decodePayload(encodePayload(made, way), way)).toEqual({ payload: made })
     }
-    fc.assert(fc.property(payload, order, run), { numRuns: 2000 })
+    await fc.assert(fc.property(payload, order, run), { numRuns: 2000 })
   })
   test.each([
     ['nothing', '', 'too short', 0],
@@ -42,7 +42,7 @@ describe('a payload', () => {
   ])('of %s is refused with the reason and the offset', (_, text, refused, at) => {
     expect(decodePayload(hex(text), 'little')).toEqual({ refused, at })
   })
-  test('of any bytes never throws, and accepted bytes round-trip', () => {
+  test('of any bytes never throws, and accepted bytes round-trip', async () => {
     const any = order.chain(way =>
       fc
         .oneof(fc.uint8Array({ maxLength: 60 }), damaged(payload.map(one => encodePayload(one, way))))
@@ -55,7 +55,7 @@ describe('a payload', () => {
       accepted++
       expect(encodePayload(found.payload, way)).toEqual(bytes)
     }
-    fc.assert(fc.property(any, run), { numRuns: 5000 })
+    await fc.assert(fc.property(any, run), { numRuns: 5000 })
     expect(accepted).toBeGreaterThan(200)
   })
 })
@@ -65,19 +65,19 @@ describe('a message to groups', () => {
     const made = encodeGroupMessage({ groups: ['a', 'sync'], body: hex('ff') }, 'little')
     expect(Buffer.from(made).toString('hex')).toBe('0200' + '01000400' + '6173796e63' + 'ff')
   })
-  test('survives a round trip', () => {
+  test('survives a round trip', async () => {
     const run = (made: GroupMessage, way: 'little' | 'big') => {
       expect(decodeGroupMessage(encodeGroupMessage(made, way), way)).toEqual({ message: made })
     }
-    fc.assert(fc.property(message, order, run), { numRuns: 2000 })
+    await fc.assert(fc.property(message, order, run), { numRuns: 2000 })
   })
-  test('of any bytes never throws, and accepted bytes round-trip', () => {
+  test('of any bytes never throws, and accepted bytes round-trip', async () => {
     const good = message.map(one => encodeGroupMessage(one, 'little'))
     const run = (bytes: Uint8Array) => {
       const found = decodeGroupMessage(bytes, 'little')
       if ('message' in found) expect(encodeGroupMessage(found.message, 'little')).toEqual(bytes)
     }
-    fc.assert(fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), damaged(good)), run), { numRuns: 5000 })
+    await fc.assert(fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), damaged(good)), run), { numRuns: 5000 })
   })
   test('for a group whose name is no bytes is not written', () => {
     expect(() => encodeGroupMessage({ groups: ['ā'], body: hex('') }, 'little')).toThrow(/more than a byte/)

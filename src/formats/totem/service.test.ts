@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import { type ByteOrder, type Refused, Unsendable } from './bytes.ts'
@@ -20,14 +20,14 @@ interface Codec<M> {
 }
 
 function holds<M>({ decode, encode, any }: Codec<M>): void {
-  test('survives a round trip', () => {
+  test('survives a round trip', async () => {
     const run = (made: M) => {
       const bytes = encode(made)
       expect(decode(bytes, 'little')).toEqual({ message: made })
     }
-    fc.assert(fc.property(any, run), { numRuns: usually(400) })
+    await fc.assert(fc.property(any, run), { numRuns: usually(400) })
   })
-  test('of any bytes never throws, and accepted bytes round-trip with their padding', () => {
+  test('of any bytes never throws, and accepted bytes round-trip with their padding', async () => {
     const bytes = fc.oneof(fc.uint8Array({ maxLength: 60 }), damaged(any.map(encode)), any.map(encode))
     // Corruption usually invalidates the size in the header, so most cases repair it.
     const sized = fc.tuple(bytes, fc.integer({ min: 0, max: 9 })).map(([body, luck]) => {
@@ -48,7 +48,7 @@ function holds<M>({ decode, encode, any }: Codec<M>): void {
       if (way === 'little') expect(again).toEqual(body)
       else expect(decode(again, 'little')).toEqual(found)
     }
-    fc.assert(fc.property(sized, order, run), { numRuns: usually(1_000) })
+    await fc.assert(fc.property(sized, order, run), { numRuns: usually(1_000) })
     expect(accepted).toBeGreaterThan(usually(120))
     expect(slack).toBeGreaterThan(usually(5))
   })

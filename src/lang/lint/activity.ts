@@ -28,7 +28,7 @@ export function activityOf(model: TModel, acts: readonly TAct[] = []): Activity 
     canOccur(machine, handler) &&
     (handler.phases.length === 0 || handler.phases.some(phase => facts.has(`phase ${machine.name}.${phase}`)))
   const handlers = new Set<THandler>()
-  for (let known = -1; known < handlers.size; ) {
+  for (let known = -1; known < handlers.size;) {
     known = handlers.size
     for (const machine of machines)
       for (const handler of machine.handlers) {

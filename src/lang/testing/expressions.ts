@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Arg, BinaryOp, Expr, Generator, Ident, NamedArg, Pair, Pattern, QuantRange, Source } from '../tree.ts'
 
 const span = { start: 0, end: 0, line: 1, column: 1 }

@@ -59,7 +59,7 @@ export function sentences(random: Random): Sentences {
 /** The minimum height of a derivation tree for each nonterminal, used to end a derivation that has reached its limits. */
 function heightsOf(byName: ReadonlyMap<string, readonly Rule[]>): Map<string, number> {
   const heights = new Map<string, number>()
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false
     for (const [name, all] of byName)
       for (const rule of all) {

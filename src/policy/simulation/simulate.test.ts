@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { printXml } from '../../formats/cib/print-xml.ts'
 import { type Element, readXml } from '../../formats/cib/xml.ts'
@@ -87,10 +87,10 @@ ${status('Started a')}`)
   })
 })
 
-test('an operation is read as it was written, whatever underscores its names have', () => {
+test('an operation is read as it was written, whatever underscores its names have', async () => {
   const name = fc.stringMatching(/^[a-z][a-z0-9_.:-]{0,12}$/)
   const operation = fc.constantFrom('monitor', 'stop', 'migrate_to', 'migrate_from', 'reload-agent')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ resource: name, operation, interval: fc.nat(), node: name, code: fc.nat(255) }), one => {
       expect(readOperationSpec(`${one.resource}_${one.operation}_${one.interval}@${one.node}=${one.code}`)).toEqual(one)
     }),

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:f
 import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Json } from '../../trace/values.ts'
 import { readRequest } from '../protocol/request.ts'
@@ -204,12 +204,12 @@ describe('a request', () => {
     expect(readRequest('['.repeat(60_000))).toMatchObject({ error: 'invalid JSON' })
     expect(readRequest(`{"do":${'['.repeat(30_000)}${']'.repeat(30_000)}}`)).toHaveProperty('error')
   })
-  test('about resources is accepted whole, or refused at the invalid field', () => {
+  test('about resources is accepted whole, or refused at the invalid field', async () => {
     const verbs = ['resources-configure', 'resources-cleanup', 'resources-standby', 'resources-ticket']
     const value = fc.oneof(fc.string(), fc.boolean(), fc.constant(null), fc.nat())
     const names = ['cib', 'resource', 'node', 'on', 'ticket', 'granted']
     const request = fc.record({ do: fc.constantFrom(...verbs), more: fc.dictionary(fc.constantFrom(...names), value) })
-    fc.assert(
+    await fc.assert(
       fc.property(request, ({ do: verb, more }) => {
         const read = readRequest(JSON.stringify({ do: verb, ...more }))
         if ('error' in read) return
@@ -220,8 +220,8 @@ describe('a request', () => {
       { numRuns: 2000 },
     )
   })
-  test('of any text whatever gets an answer', () => {
-    fc.assert(
+  test('of any text whatever gets an answer', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ unit: 'binary' }), fc.json()), line => {
         const read = readRequest(line)
         if ('error' in read) expect(read.offset).toBeLessThanOrEqual(line.length)

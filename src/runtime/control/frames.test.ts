@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
 import { createDeliveryReader } from '../../client/incoming.ts'
 import { createCopier, framed } from '../../client/outgoing.ts'
@@ -94,9 +94,9 @@ const delivery = fc.record({
 const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 3000 })), { minLength: 1 })
 
 describe('frames', () => {
-  test('are read as they were written, whatever the pieces in which they come', () => {
+  test('are read as they were written, whatever the pieces in which they come', async () => {
     const said = fc.array(fc.oneof(delivery, fc.string({ unit: 'binary', maxLength: 100 })), { maxLength: 30 })
-    fc.assert(
+    await fc.assert(
       fc.property(said, sizes, fc.nat(20), fc.array(fc.boolean(), { minLength: 1 }), (all, cuts, flushes, done) => {
         const { writer, bytes } = written(done)
         for (const [i, one] of all.entries()) {
@@ -126,9 +126,9 @@ describe('frames', () => {
       }),
     )
   })
-  test('with messages are read as they were written, and what was sent is a copy', () => {
+  test('with messages are read as they were written, and what was sent is a copy', async () => {
     const sent = fc.array(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 20 }))
-    fc.assert(
+    await fc.assert(
       fc.property(sent, sizes, (all, cuts) => {
         const copy = createCopier()
         const copied = all.map(bodies => bodies.map(body => copy(body)))
@@ -266,7 +266,7 @@ describe('a node whose client uses frames', () => {
     )
     const whole = fc.array(fc.tuple(fc.integer({ min: 0, max: 5 }), content), { maxLength: 20 })
     await fc.assert(
-      fc.asyncProperty(whole, async all => {
+      fc.property(whole, async all => {
         const one = speak(socket, ...all.map(([kind, bytes]) => frame(kind, bytes)))
         await vi.waitFor(() => expect(one.frames).toHaveLength(all.length), { interval: 1 })
         expect(one.frames.filter(said => !('error' in (said as object)) && !('got' in (said as object)))).toEqual([])
@@ -275,7 +275,7 @@ describe('a node whose client uses frames', () => {
       { numRuns: 100 },
     )
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), async bytes => {
+      fc.property(fc.uint8Array({ maxLength: 200 }), async bytes => {
         const one = speak(socket, bytes)
         await vi.waitFor(() => expect(one.greeting()).toBe('{"result":"Ok"}'), { interval: 1 })
         one.client.end()

@@ -1,5 +1,5 @@
 import { createConnection } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { type Clock, realClock } from '../host/clock.ts'
 import { escapeLabel, type Measured, metricsText } from './metrics.ts'
@@ -68,8 +68,8 @@ describe('the text of metrics', () => {
       if (!line.startsWith('#')) expect(/^[a-z_]+/.exec(line)?.[0]).toBe(current)
     }
   })
-  test('escapes any label value onto one line, reversibly', () => {
-    fc.assert(
+  test('escapes any label value onto one line, reversibly', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^[\\"\nn]*$/)), value => {
         const escaped = escapeLabel(value)
         expect(escaped).not.toMatch(/\n|(?<!\\)(?:\\\\)*"/)
@@ -135,7 +135,7 @@ describe('the server', () => {
     expect(await send(url, `GET ${'/'.repeat(50_000)} HTTP/1.1\r\n\r\n`)).toBe('')
     expect(await send(url, `GET ${'/'.repeat(5_000)}%00 HTTP/1.1\r\nhost: x\r\n\r\n`)).toMatch(/^HTTP\/1\.1 404/)
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ minLength: 1, maxLength: 300 }), async bytes => {
+      fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), async bytes => {
         await send(url, Buffer.concat([bytes, Buffer.from('\r\n\r\n\r\n\r\n')]))
       }),
       { numRuns: 100 },

@@ -94,7 +94,7 @@ export function unusedName(files: Files, nameOf: (count: number) => string): str
 /** Whether a call failed for lack of blocks, inodes or quota. After such an error from `replacing`, the old file is in place. */
 export function isNoSpace(error: unknown): boolean {
   const { code, errno } = (error ?? {}) as NodeJS.ErrnoException
-  // Node 20 has no name for EDQUOT.
+  // Node has no name for EDQUOT.
   return code === 'ENOSPC' || errno === -os.constants.errno.EDQUOT
 }
 

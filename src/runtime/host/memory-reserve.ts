@@ -22,7 +22,7 @@ export function memoryReserveIn(folder: string): MemoryReserve {
 
   function fill(): void {
     handle ??= unnamedFile(path.join(folder, `.reserve-${process.pid}`))
-    for (let { size } = fstatSync(handle); size < reserveBytes; )
+    for (let { size } = fstatSync(handle); size < reserveBytes;)
       size += writeSync(handle, Buffer.alloc(reserveBytes - size), 0, undefined, size)
   }
 

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { Evs } from '../../../gen/totem/evs.ts'
 import type { AnyMachine } from '../../core/machine.ts'
@@ -83,7 +83,7 @@ function memoryDisk() {
 }
 
 describe('a store on a full disk', () => {
-  test('has the old state or the new one wherever the disk fills up and the power fails', () => {
+  test('has the old state or the new one wherever the disk fills up and the power fails', async () => {
     const space = fc.constantFrom(0, 0, 0, 1, 2, 3, 4, 1000)
     const change = fc.record({ space, cibBytes: fc.constantFrom(0, 0, 100, 5000, 70_000) })
     const incarnation = fc.record({
@@ -92,7 +92,7 @@ describe('a store on a full disk', () => {
       calls: fc.nat(25),
       undo: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(incarnation, { maxLength: 5 }), incarnations => {
         const disk = memoryDisk()
         open(disk.files).save(stateOf(0, small))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Evs } from '../../../gen/totem/evs.ts'
 import type { AnyMachine } from '../../core/machine.ts'
@@ -66,10 +66,10 @@ describe('a large state', () => {
     expect(linesIn(disk.files)).toEqual(large.with(50, 'new'))
   })
 
-  test('is the old one or the new one wherever the power fails', () => {
+  test('is the old one or the new one wherever the power fails', async () => {
     const change = fc.record({ keep: fc.constantFrom(100, 100, 100, 3), from: fc.nat(99), count: fc.nat(70) })
     const life = fc.record({ changes: fc.array(change, { maxLength: 5 }), calls: fc.nat(40), undo: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(life, { maxLength: 4 }), lives => {
         const disk = memoryDisk()
         let possible: (readonly string[])[] = [[]]

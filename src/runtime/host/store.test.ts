@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import type { NodeState } from '../../core/stack.ts'
 import { clusterOf, fieldsOf } from '../testing/cluster.ts'
@@ -73,9 +73,9 @@ describe('a damaged file', () => {
     expect(readFileSync(`${file}.damaged`)).toEqual(good.subarray(0, 20))
     expect(logged).toEqual([expect.stringContaining('kept_1.damaged')])
   })
-  test('is an error wherever it is truncated or changed, and never a first start', () => {
+  test('is an error wherever it is truncated or changed, and never a first start', async () => {
     const damage = fc.record({ at: fc.nat(good.length - 1), to: fc.nat(255), cut: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(damage, ({ at, to, cut }) => {
         const bytes = cut ? good.subarray(0, at) : Buffer.from(good)
         if (!cut) {

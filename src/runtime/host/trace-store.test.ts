@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
 import { segmentName, segmentsIn, segmentsOver, segmentText } from '../../trace/segments.ts'
@@ -149,7 +149,7 @@ test('a segment that is cut off anywhere, or ends in zeros, is read up to its la
     const text = segmentText(Buffer.concat([bytes.subarray(0, size), Buffer.alloc(zeros)])).toString()
     expect(text).toBe(flushes.findLast(one => one.size <= size).text)
   })
-  fc.assert(property, { numRuns: usually(150) })
+  await fc.assert(property, { numRuns: usually(150) })
   bytes[bytes.length - 6] ^= 1
   expect(() => segmentText(bytes)).toThrow('incorrect data check')
 })

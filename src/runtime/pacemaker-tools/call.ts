@@ -66,7 +66,7 @@ async function askWithInput(socket: string, request: Request): Promise<Answer> {
 
 /** A node with too many clients closes new connections before it reads their requests, so these requests can be retried. */
 async function ask(socket: string, request: Request): Promise<Answer> {
-  for (let attempt = 0; attempt < attempts; ) {
+  for (let attempt = 0; attempt < attempts;) {
     const answer = await askOnce(socket, request)
     if (answer && answer.again === undefined) return answer
     attempt = answer ? 0 : attempt + 1

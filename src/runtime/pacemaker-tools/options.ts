@@ -33,14 +33,14 @@ export function parseOptions<Key extends string>(
     return required || optional
   }
 
-  for (let ended = false; next < args.length; ) {
+  for (let ended = false; next < args.length;) {
     const word = args[next++] as string
     if (ended || !/^-./s.test(word)) operands.push(word)
     else if (word === '--') ended = true
     else if (word.startsWith('--')) {
       const [, name = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? []
       if (!take(name, value) && value !== undefined) throw new ToolError(exit.usage, `${name} takes no value`)
-    } else for (let at = 1; at < word.length && !take(`-${word[at]}`, word.slice(at + 1) || undefined); ) at++
+    } else for (let at = 1; at < word.length && !take(`-${word[at]}`, word.slice(at + 1) || undefined);) at++
   }
   return { flags: Object.fromEntries(given) as Parsed<Key>['flags'], given, operands }
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Element, readXml } from '../../formats/cib/xml.ts'
 import { type ToolName, toolNames } from '../protocol/tool-requests.ts'
@@ -27,8 +27,8 @@ test('a meta-attribute of a group is set on the group too if a member has its ow
   expect(metaHolders(group, 'g', 'target-role')).toEqual(['b', 'g'])
 })
 
-test('any text is a value, however the option is spelled', () => {
-  fc.assert(
+test('any text is a value, however the option is spelled', async () => {
+  await fc.assert(
     fc.property(fc.string({ minLength: 1, unit: 'binary-ascii' }), value => {
       for (const args of [['-Gv', value], [`-Gv${value}`], ['--update', value, '-G'], ['--query', `--update=${value}`]])
         expect(parseOptions(args, table).flags).toEqual({ query: '', update: value })
@@ -73,11 +73,11 @@ test('a malformed CIB_file is reported with its position', async () => {
   })
 })
 
-test('an XPath selects what a naive evaluation does', () => {
+test('an XPath selects what a naive evaluation does', async () => {
   const below = (element: Element): Element[] => element.children.flatMap(one => [one, ...below(one)])
   const names = fc.constantFrom('*', '*', 'cib', 'clone', 'nvpair')
   const step = fc.tuple(fc.constantFrom('/', '//'), names, fc.constantFrom('', '', '[@id]'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), steps => {
       let found: Element[] = [{ ...root, children: [root] }]
       for (const [axis, name, predicate] of steps)

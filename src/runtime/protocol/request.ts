@@ -226,7 +226,7 @@ export function readFrame(frame: Frame): Request | FramesRequest | BadRequest {
 function readBodies(verb: 'send' | 'view-send', { bytes, from, to }: Frame): Request | BadRequest {
   const bodies: string[] = []
   const bad = (error: string, at: number) => ({ error, offset: 1 + at - from })
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     if (bodies.length === maxBodies) return bad(`a frame must have 1 to ${maxBodies} messages`, at)
     if (to - at < 4) return bad('the length of a message must have four bytes', at)
     const end = at + 4 + bytes.readUInt32LE(at)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Cluster, ClusterShape } from '../../../gen/cluster/messages.ts'
 import { same } from '../../core/value.ts'
@@ -17,7 +17,7 @@ const resource = (n: number, value = 0): string => {
 }
 const replaced = (before: Cluster, text: string) => replacementOf(text, before, members) as Replacement
 
-test('the resources that a change restarts are those that a comparison of all parameters finds', () => {
+test('the resources that a change restarts are those that a comparison of all parameters finds', async () => {
   const pair = (value: number) => `<nvpair name="v" value="${value}"/>`
   const rule = '<rule score="1"><expression attribute="rack" operation="eq" value="1"/></rule>'
   const set = (content: string) => `<instance_attributes>${content}</instance_attributes>`
@@ -31,7 +31,7 @@ test('the resources that a change restarts are those that a comparison of all pa
       `<nodes><node id="1" uname="alpha">${set(`<nvpair name="rack" value="${rack % 2}"/>`)}</node></nodes>`,
     )
   const choices = fc.array(fc.nat(4), { minLength: 6, maxLength: 6 })
-  fc.assert(
+  await fc.assert(
     fc.property(choices, fc.nat(5), fc.nat(4), (given, at, now) => {
       const [before, after] = [clusterIn(textOf(given)), clusterIn(textOf(given.with(at, now)))]
       expect(changedIn(before, after).items).toEqual(changedIn(before, after, new Set()).items)
@@ -45,8 +45,8 @@ describe('the delta between two CIBs', () => {
     .uniqueArray(fc.tuple(fc.nat(15), fc.nat(1)), { selector: ([n]) => n })
     .map(all => cib(all.map(([n, value]) => resource(n, value)).join('')))
 
-  test('leads to the second, and its undo back to the first', () => {
-    fc.assert(
+  test('leads to the second, and its undo back to the first', async () => {
+    await fc.assert(
       fc.property(texts, texts, (one, other) => {
         const before = withEncryptedSource(clusterIn(one))
         const after = replaced(before, other).cluster

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { random } from '../../core/random.ts'
 import { createDisk } from '../../simulate/cluster/disk.ts'
@@ -61,7 +61,7 @@ test('an orderly end counts for the next daemon alone, and leaves nothing in mem
   expect(daemon(disk).found.finishedStart).toBe(0)
 })
 
-test('a damaged record counts as empty', () => {
+test('a damaged record counts as empty', async () => {
   const names = ['active-resources.json', 'active-0', 'remembered-instances.json', 'last-boot', 'finished-start']
   const isEmpty = (name, text, inMemory) => {
     const [disk, memory] = [emptyDisk(), emptyMemory()]
@@ -70,5 +70,5 @@ test('a damaged record counts as empty', () => {
     const { probes, found } = daemon(disk, first, memory)
     return probes.length === 0 && found.remembered.size === 0
   }
-  fc.assert(fc.property(fc.constantFrom(...names), fc.oneof(fc.string(), fc.json()), fc.boolean(), isEmpty))
+  await fc.assert(fc.property(fc.constantFrom(...names), fc.oneof(fc.string(), fc.json()), fc.boolean(), isEmpty))
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { misnamed, reconciled } from '../../../gen/cluster/identity.ts'
 import { mappingOf, withMapping } from '../../../gen/cluster/messages.ts'
@@ -66,10 +66,10 @@ test('the export of a stored CIB follows each correction, with the attributes', 
   expect(shown(under(under(first, '1=a 2=b 3=z'), '1=a 2=c 3=z'))).toBe('1=a(a) 2=c() 3=z(c)')
 })
 
-test('whatever nodes a CIB has, each machine becomes one node with its own name', () => {
+test('whatever nodes a CIB has, each machine becomes one node with its own name', async () => {
   const node = fc.record({ id: fc.integer({ min: 1, max: 5 }), name: fc.constantFrom(...'abcdeA') })
   const clash = (a, b) => a.id === b.id || a.name.toLowerCase() === b.name.toLowerCase()
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(node, { maxLength: 5 }),
       fc.uniqueArray(node, { minLength: 1, comparator: clash }),

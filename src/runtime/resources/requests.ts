@@ -114,7 +114,7 @@ export function createRequests(
       controller().phase === 'Acting' || (machineState(node, state(), 'Evs')?.phase === 'Operational' && !whyStalled())
     let done: Awaited<typeof answer> | undefined
     // The patience counts from the last moment at which the node was seen to have a ring.
-    for (let waitedMs = 0; done === undefined && waitedMs < timeoutMs; ) {
+    for (let waitedMs = 0; done === undefined && waitedMs < timeoutMs;) {
       const ms = Math.min(stableRingMs, timeoutMs - waitedMs)
       done = await awaitWithTimeout(system.clock, ms, answer)
       waitedMs += ms

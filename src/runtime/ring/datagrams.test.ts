@@ -2,7 +2,7 @@ import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { SocketAddress } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { batchedDatagrams, plainDatagrams } from './datagrams.ts'
 import { loadMmsg, type Mmsg } from './mmsg.ts'
@@ -44,8 +44,8 @@ async function passes(address: string, sending: Mmsg | undefined, receiving: Mms
   expect(left.mock.calls.map(([error]) => error)).toEqual(burst.map(() => null))
 }
 
-test('an address comes out of its sockaddr as Node writes it', () => {
-  fc.assert(
+test('an address comes out of its sockaddr as Node writes it', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), address => {
       const family = address.includes(':') ? 'ipv6' : 'ipv4'
       expect(addressIn(sockaddrOf(address, 5405))).toBe(new SocketAddress({ address, family }).address)

@@ -1,7 +1,7 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { admits, unused, withCounter } from '../../../gen/totem/envelope.ts'
 import { random } from '../../core/random.ts'
@@ -87,8 +87,8 @@ describe('an envelope', () => {
     expect(one.open(bytes)).toBe('not authentic')
   })
 
-  test('with any bit flipped is rejected', () => {
-    fc.assert(
+  test('with any bit flipped is rejected', async () => {
+    await fc.assert(
       fc.property(fc.nat(), bit => {
         const { one, two } = acquainted()
         const bytes = sealed(one, 2, 'the ring is yours')
@@ -100,10 +100,10 @@ describe('an envelope', () => {
     )
   })
 
-  test('of random or truncated bytes is rejected without an exception', () => {
+  test('of random or truncated bytes is rejected without an exception', async () => {
     const { one, two } = acquainted()
     const whole = sealed(one, 2, 'x')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), fc.nat({ max: whole.length - 1 }), (noise, length) => {
         expect(typeof two.open(noise)).toBe('string')
         expect(typeof two.open(whole.subarray(0, length))).toBe('string')
@@ -137,8 +137,8 @@ describe('an envelope', () => {
     }
   }
 
-  test('that was modified in any way is rejected by every node, and disturbs no session', () => {
-    fc.assert(
+  test('that was modified in any way is rejected by every node, and disturbs no session', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(), fc.nat(), mutations), { minLength: 1, maxLength: 20 }), all => {
         const { net, one, two } = acquainted()
         const three = net.start(3)
@@ -163,10 +163,10 @@ describe('an envelope', () => {
     )
   })
 
-  test('with a valid header and an arbitrary body is rejected without an exception', () => {
+  test('with a valid header and an arbitrary body is rejected without an exception', async () => {
     const { net, one, two } = acquainted()
     const heads = [sealed(one, 2, 'x'), sealed(two, 1, 'x'), ...net.carried.map(({ bytes }) => bytes)]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.nat({ max: 4 }), fc.uint8Array({ maxLength: 120 }), (pick, kind, noise) => {
         const bytes = Uint8Array.from([...(heads[pick % heads.length] as Uint8Array).subarray(0, 12), ...noise])
         bytes[3] = kind
@@ -194,8 +194,8 @@ describe('an envelope', () => {
     for (const bytes of old) expect(again.open(bytes)).toBe('not authentic')
   })
 
-  test('replayed greetings, in any order, do not restore an old session', () => {
-    fc.assert(
+  test('replayed greetings, in any order, do not restore an old session', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), picks => {
         const { net, one, two } = acquainted()
         const early = sealed(one, 2, 'early')
@@ -260,8 +260,8 @@ describe('an envelope', () => {
 })
 
 describe('a replay window', () => {
-  test('admits each number once, and none that is older than the window', () => {
-    fc.assert(
+  test('admits each number once, and none that is older than the window', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.oneof(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 5000 }))), numbers => {
         let window = unused
         const admitted = new Set<number>()

@@ -17,7 +17,7 @@ export function frameReader(longest: () => number): (chunk: Buffer) => Generator
   let filling = head
   let filled = 0
   return function* (chunk) {
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       const copied = chunk.copy(filling, filled, at)
       at += copied
       filled += copied

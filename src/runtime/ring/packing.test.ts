@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Effect, Named } from '../../core/machine.ts'
 import { initialState, type Node, nodeStep } from '../../core/stack.ts'
@@ -120,12 +120,12 @@ describe('packing', () => {
       [0, 2, 2],
     ])
   })
-  test('loses nothing, keeps the order and the size of packets, whatever the token takes in between', () => {
+  test('loses nothing, keeps the order and the size of packets, whatever the token takes in between', async () => {
     const one = fc.tuple(
       fc.oneof(fc.integer({ min: 0, max: 200 }), fc.integer({ min: 0, max: 6_000 })),
       fc.integer({ min: 0, max: 5 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one, { maxLength: 30 }), fc.integer({ min: 256, max: 2_000 }), (sizes, netmtu) => {
         const made = packets(sizes, netmtu)
         for (const packet of made) expect(sizeOf(packet)).toBeLessThanOrEqual(netmtu - 45)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Parent } from '../../../gen/satellite/parent.ts'
 import { Satellite } from '../../../gen/satellite/satellite.ts'
@@ -9,8 +9,8 @@ import { codecOf } from './codec.ts'
 const [toSatellite, toParent] = [codecOf(Satellite as unknown as AnyMachine), codecOf(Parent as unknown as AnyMachine)]
 const place = rec({ ring: rec({ rep: 1, seq: 8 }), index: 3, part: null })
 
-test('messages with any body survive encoding and decoding', () => {
-  fc.assert(
+test('messages with any body survive encoding and decoding', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), bytes => {
       const body = Buffer.from(bytes).toString('latin1')
       const payload = rec({ kind: 'GroupMcast', group: 'g', pid: 7, body, size: body.length })
@@ -22,9 +22,9 @@ test('messages with any body survive encoding and decoding', () => {
   )
 })
 
-test('random or corrupted bytes decode to nothing or to another message, and never throw', () => {
+test('random or corrupted bytes decode to nothing or to another message, and never throw', async () => {
   const good = toParent.encode(rec({ kind: 'Welcome', bond: place, life: 1, last: null, own: setOf([]) }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(good.length - 1), fc.nat(255), (bytes, at, to) => {
       toParent.decode(bytes)
       const changed = Uint8Array.from(good)

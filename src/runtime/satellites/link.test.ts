@@ -101,7 +101,7 @@ test('the event loop turns between slices', async () => {
   const order: string[] = []
   inSlice(() => {
     setImmediate(() => order.push('ring'))
-    for (const until = performance.now() + 3; performance.now() < until; );
+    for (const until = performance.now() + 3; performance.now() < until;);
   })
   inSlice(() => order.push('satellite'))
   await vi.waitFor(() => expect(order).toEqual(['ring', 'satellite']), { interval: 1 })

@@ -119,7 +119,7 @@ export class Link {
     const { socket, ciphers } = this.#options
     if (socket.destroyed) return
     const parts: Uint8Array[] = []
-    for (let size = 0; size < chunkSize && this.#next < this.#outbox.length; ) {
+    for (let size = 0; size < chunkSize && this.#next < this.#outbox.length;) {
       const bytes = this.#outbox[this.#next++] as Uint8Array
       const content = ciphers.out.seal(this.#sent++, bytes)
       const head = Buffer.allocUnsafe(4)

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { rec, setOf } from '../../core/value.ts'
 import { controlPath, openControl } from '../control/control.ts'
@@ -42,7 +42,7 @@ test("Muster's own crm_ticket stands for its node", async () => {
   expect(outcome).toMatchObject({ kind: 'NodeWrote' })
 })
 
-test('the record of a shutdown is read as it was written, and anything else counts as no record', () => {
+test('the record of a shutdown is read as it was written, and anything else counts as no record', async () => {
   const home = mkdtempSync(path.join(folder, 'departed-'))
   const read = (text, boot = 'first') => {
     writeFileSync(path.join(home, departureFile), text)
@@ -59,7 +59,7 @@ test('the record of a shutdown is read as it was written, and anything else coun
     fc.string(),
     fc.nat(text.length - 2).map(length => text.slice(0, length)),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(damaged, one => read(one) === null),
     { seed: 53, numRuns: 100 },
   )

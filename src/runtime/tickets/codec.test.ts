@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { rec } from '../../core/value.ts'
 import { ofTicket, ticketCodec } from './codec.ts'
@@ -78,8 +78,8 @@ describe('datagrams of booth', () => {
   test.each([
     ['plain', codec()],
     ['authenticated', codec({ key })],
-  ] as const)('%s: what is said is heard', (_, one) => {
-    fc.assert(
+  ] as const)('%s: what is said is heard', async (_, one) => {
+    await fc.assert(
       fc.property(messages, fields => {
         const message = ofTicket('shop', rec(fields) as never)
         const sent = one.encode(message, 2)
@@ -89,7 +89,7 @@ describe('datagrams of booth', () => {
     )
   })
 
-  test('any bytes decode to a message or a reason for refusal', () => {
+  test('any bytes decode to a message or a reason for refusal', async () => {
     const whole = encodeDatagram({
       from: 1,
       cmd: 'HrtB',
@@ -107,7 +107,7 @@ describe('datagrams of booth', () => {
       for (const [at, value] of changes) bytes[at] = value
       return bytes
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), near), bytes => {
         const read = codec().decode(bytes)
         expect('refused' in read || read.from).toBeTruthy()

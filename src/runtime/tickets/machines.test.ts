@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { outbids } from '../../../gen/ticket/bids.ts'
 import type { Named } from '../../core/machine.ts'
@@ -100,10 +100,10 @@ test('a grant that waits names the site that has not answered', () => {
   expect([viewOf(host).granted, viewOf(host).unanswered]).toEqual([false, [ids[1]]])
 })
 
-test('of two sites with bids above 0 exactly one outbids the other: by value, nodes, then position', () => {
+test('of two sites with bids above 0 exactly one outbids the other: by value, nodes, then position', async () => {
   const offer = fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 3 }))
   const of = ([value, nodes]: [number, number]) => rec({ value, failback: false, nodes })
-  fc.assert(
+  await fc.assert(
     fc.property(offer, offer, (a, b) => {
       expect(outbids(of(a), of(b), true)).toBe(a[0] * 10 + a[1] >= b[0] * 10 + b[1])
       expect(outbids(of(b), of(a), false)).toBe(!outbids(of(a), of(b), true))
@@ -112,8 +112,8 @@ test('of two sites with bids above 0 exactly one outbids the other: by value, no
   )
 })
 
-test('the settings of a floating member are read as they were written', () => {
-  fc.assert(
+test('the settings of a floating member are read as they were written', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.boolean(), fc.string(), fc.string(), (value, failback, name, text) => {
       const { host, sendSignal } = member(0)
       sendSignal({ kind: 'SetBid', bid: rec({ value, failback }) })
@@ -127,10 +127,10 @@ test('the settings of a floating member are read as they were written', () => {
   )
 })
 
-test('any other value of a field is refused by name', () => {
+test('any other value of a field is refused by name', async () => {
   const field = fc.constantFrom('bid', 'attributes', 'revoked', 'revoking', 'inUse', 'lastOwned', 'granted')
   const wrong = fc.oneof(fc.string(), fc.constantFrom(null, -1, 0.5, false, [1], { value: -1, failback: true }))
-  fc.assert(
+  await fc.assert(
     fc.property(field, wrong, (name, value) => {
       expect(() => readSettings(JSON.stringify({ [name]: value }))).toThrow(`its field ${name}`)
     }),

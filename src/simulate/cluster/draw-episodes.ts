@@ -340,7 +340,7 @@ export function drawEpisode(r: Random, at: number, stage: Stage): Fault[] {
 export function drawDay(r: Random, stage: Stage, duration: number, swarm: Swarm): Fault[] {
   const faults: Fault[] = []
   const share = r.pick([0, 0.15, 0.3])
-  for (let at = r.between(8000, 12_000); at < duration && stage.facts.primitives.size > 0; ) {
+  for (let at = r.between(8000, 12_000); at < duration && stage.facts.primitives.size > 0;) {
     const episode = swarm.fitting(() => r.pick(r.chance(share) ? mishaps : everyday)(r, at, stage))
     faults.push(...episode)
     const end = Math.max(at, ...episode.map(one => one.at + (one.ms ?? 0)))

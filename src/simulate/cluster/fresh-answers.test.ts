@@ -24,11 +24,11 @@ test.each([false, true])('the owner tells newcomers of its registry, with TLS: %
   expect(log).toContain('b1 booth: shop: 10.0.1.1 belongs to a registry that does not list this member')
 })
 
-test('newcomers that are not told found a second registry', async () => {
+test('newcomers that are not told still wait for the owner', async () => {
   const silent = await mutant('RegistryMembers', '} else if isAgreed() {', '} else if false {')
-  expect((await play(withBooth(keptTrial('second-registry', silent), { tls: false }), rebuilt)).property).toBe(
-    'oneOwner',
-  )
+  const { property, log } = await play(withBooth(keptTrial('second-registry', silent), { tls: false }), rebuilt)
+  expect(property).toBeUndefined()
+  expect(log).not.toContain('b1 booth: shop: 10.0.1.1 belongs to a registry')
 })
 
 test('newcomers that are cut off from the owner wait for it', async () => {
@@ -46,18 +46,35 @@ test('a wiped site that waits for a site which is gone retires it on the word of
   expect((await play(keptTrial('wiped-beside-rebuilt', spec))).property).toBeUndefined()
 })
 
+test('a step of the members waits for a majority that can vote', async () => {
+  const hasty = await mutant('RegistryMembers', 'and hasMajority(ballot, facts)', '')
+  expect((await play(keptTrial('step-without-majority', spec))).property).toBeUndefined()
+  expect((await play(keptTrial('step-without-majority', hasty))).property).toBe('stepsStopNothing')
+})
+
+const edits = (at, subject, ...names) =>
+  ['a1', 'b1', ...names].map(name => ({ at, kind: 'edit-members', on: [name], subject, action: 'reload', ms: 0 }))
+/** Both arbitrators miss a handover, and return with their promises to the former owner when the list is to grow. */
+const returning = [
+  grant,
+  ...edits(8000, 'four', 'arbitrator', 'arbitrator2'),
+  { at: 20_000, kind: 'kill', unit: 'booth', on: ['arbitrator'], ms: 90_000 },
+  ...edits(21_000, 'replaced', 'arbitrator2'),
+  { at: 35_000, kind: 'kill', unit: 'booth', on: ['arbitrator2'], ms: 75_000 },
+  { at: 40_000, kind: 'release', on: ['a1'], subject: 'shop', ms: 0 },
+  ...edits(100_000, 'four', 'arbitrator', 'arbitrator2'),
+]
+
 test.each([
-  ['step-without-majority', 'and hasMajority(ballot, facts)', ''],
-  ['step-beside-promises', 'and not backsFormerOwner(facts)', ''],
+  ['and not backsFormerOwner(facts)', ''],
   // A restarted member has not yet heard of the later owner.
-  [
-    'step-beside-promises',
-    'and Some(site) != latestOwner()',
-    'and latestOwner() != None and Some(site) != latestOwner()',
-  ],
-])('a step of the members waits for a majority that can vote: %s', async (name, from, to) => {
-  expect((await play(keptTrial(name, spec))).property).toBeUndefined()
-  expect((await play(keptTrial(name, await mutant('RegistryMembers', from, to)))).property).toBe('stepsStopNothing')
+  ['and Some(site) != latestOwner()', 'and latestOwner() != None and Some(site) != latestOwner()'],
+])('a step does not rely on members that back a former owner: %s', async (from, to) => {
+  const stopped = 'b1: [shop is no longer active'
+  const { property, log } = await play(keptTrial('step-beside-promises', spec), returning)
+  expect([property, log.includes(stopped)]).toEqual([undefined, false])
+  const hasty = await mutant('RegistryMembers', from, to)
+  expect((await play(keptTrial('step-beside-promises', hasty), returning)).log).toContain(stopped)
 })
 
 test('the first member turns a grant by hand into a lease, and the service keeps running', async () => {
@@ -105,7 +122,7 @@ test('without the doubt after a step of its clock, it does', async () => {
   expect((await play({ ...trial, spec }, [...faults, cut])).property).toBeUndefined()
 })
 
-test('an owner whose clocks all stood still gives up as soon as a majority names another', async () => {
+test('an owner whose clocks all stood still gives up as soon as the others name a successor', async () => {
   const secondsToStop = async given => {
     const log = afterPause((await paused(given, 'freeze')).log)
     const [resumed, stopped] = [/([\d.]+)s/, /([\d.]+)s a1 booth: shop: not granted here/].map(one =>
@@ -113,7 +130,7 @@ test('an owner whose clocks all stood still gives up as soon as a majority names
     )
     return stopped - resumed
   }
-  const stays = await mutant('Ticket', 'if isMajority(deserters) { endLease() }', '')
+  const stays = await mutant('Ticket', 'if not isMajority(members() - deserters) { endLease() }', '')
   const { expire } = keptTrial('resumed-site', spec).setup.booth.conf.tickets[0]
   expect(await secondsToStop(spec)).toBeLessThan(expire / 2000)
   expect(await secondsToStop(stays)).toBeGreaterThan(expire / 2000)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { schedule } from '../../../gen/policy/scheduler.ts'
 import { stopped } from '../../../gen/policy/state.ts'
@@ -61,7 +61,7 @@ function operator(runSeed) {
   return { r, root, banning, command, drawn: cib => edited(cib, r.pick([...layoutEdits, ...cloneEdits])) }
 }
 
-test(`no edit of a file ends a hold, and a second apply changes nothing (seed ${seed})`, () => {
+test(`no edit of a file ends a hold, and a second apply changes nothing (seed ${seed})`, async () => {
   let held = 0
   const property = fc.property(fc.nat(), runSeed => {
     const { r, banning, command, drawn, ...first } = operator(runSeed)
@@ -81,11 +81,11 @@ test(`no edit of a file ends a hold, and a second apply changes nothing (seed ${
       }
     }
   })
-  fc.assert(property, { seed, numRuns: usually(40), endOnFailure: true })
+  await fc.assert(property, { seed, numRuns: usually(40), endOnFailure: true })
   expect(held).toBeGreaterThan(40)
 })
 
-test(`a change that comes first survives, or the later one is refused (seed ${seed})`, () => {
+test(`a change that comes first survives, or the later one is refused (seed ${seed})`, async () => {
   const outcomes = new Set()
   const property = fc.property(fc.nat(), runSeed => {
     const { r, root: before, command, drawn } = operator(runSeed)
@@ -109,6 +109,6 @@ test(`a change that comes first survives, or the later one is refused (seed ${se
     for (const { service } of holdsIn(other).filter(one => one.disabled))
       expect(holdsIn(both).filter(one => one.service === service && !one.disabled)).toEqual([])
   })
-  fc.assert(property, { seed, numRuns: usually(60), endOnFailure: true })
+  await fc.assert(property, { seed, numRuns: usually(60), endOnFailure: true })
   expect(outcomes).toEqual(new Set(['merged', 'refused']))
 })

@@ -116,7 +116,7 @@ export async function runSchedule(
     sampleAvailability()
   }
   async function runFor(ms: number): Promise<void> {
-    for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
+    for (const end = clock.now() + ms; clock.now() < end && !world.violation;) {
       for (const poll of [lifeCycle.advance, supervise, ...devices]) clock.at(clock.now(), poll)
       steps += await advance(world, clock.now() + tick)
       sample()

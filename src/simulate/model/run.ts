@@ -144,7 +144,7 @@ export class Run {
     const { clock } = this.sim
     const enough = this.steps + steps
     let end = Math.max(until, clock.now())
-    for (let interrupted = true; interrupted && !this.over; ) {
+    for (let interrupted = true; interrupted && !this.over;) {
       interrupted = false
       clock.run(end, () => {
         this.#count()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { external } from '../../core/external.ts'
 import { type List, rec, setOf, type Value } from '../../core/value.ts'
@@ -44,8 +44,8 @@ const service = (message: Parameters<typeof encodeService>[0]) =>
   latin1(encodeGroupMessage({ groups: ['a'], body: encodeService(message) }, 'little'))
 
 describe('messages of process groups', () => {
-  test('survive a round trip', () => {
-    fc.assert(
+  test('survive a round trip', async () => {
+    await fc.assert(
       fc.property(payload, one => {
         expect(decoded(encoded(one))).toEqual([one])
       }),
@@ -71,13 +71,13 @@ describe('messages of process groups', () => {
       rec({ kind: 'GroupFragment', group: 'g', pid: 7, place: 'LastFragment', body: '\x01\x02', size: 2 }),
     ])
   })
-  test('are the same on the fast path as in the general codec', () => {
+  test('are the same on the fast path as in the general codec', async () => {
     const wide = fc.constantFrom('g', 'muster-views:g', '\u0100', 'x'.repeat(129))
     const mcast = fc
       .record({ group: fc.oneof(group, wide), pid: fc.oneof(pid, fc.constantFrom(-1, 2 ** 32)), bytes })
       .map(one => ({ kind: 'GroupMcast', group: one.group, pid: one.pid, body: latin1(one.bytes) }) as const)
     let written = 0
-    fc.assert(
+    await fc.assert(
       fc.property(mcast, one => {
         const text = groupMcastText(one.group, one.pid, one.body)
         const long = (): string => service(cpgMessage(rec({ ...one, size: one.body.length })))
@@ -93,7 +93,7 @@ describe('messages of process groups', () => {
     const change = fc.tuple(place, fc.integer({ min: 0, max: 255 }))
     const processes = setOf([rec({ group: 'g', pid: 7 })])
     let read = 0
-    fc.assert(
+    await fc.assert(
       fc.property(mcast, fc.array(change, { maxLength: 3 }), fc.constantFrom(0, 0, 0, 1), (one, changes, short) => {
         const chars = [
           ...(groupMcastText(one.group, one.pid, one.body) ?? encoded(rec({ kind: 'JoinList', processes }))),
@@ -109,9 +109,9 @@ describe('messages of process groups', () => {
     )
     expect(read).toBeGreaterThan(300)
   })
-  test('never make the decoder throw, whichever bytes are changed', () => {
+  test('never make the decoder throw, whichever bytes are changed', async () => {
     const change = fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 }))
-    fc.assert(
+    await fc.assert(
       fc.property(payload, fc.array(change, { maxLength: 6 }), fc.nat({ max: 400 }), (one, changes, short) => {
         const chars = [...encoded(one)]
         for (const [at, byte] of changes) chars[at % chars.length] = String.fromCharCode(byte)

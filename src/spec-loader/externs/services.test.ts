@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { external } from '../../core/external.ts'
 import { key, type List, rec, setOf, type Value } from '../../core/value.ts'
@@ -33,8 +33,8 @@ const payload: fc.Arbitrary<Value> = fc.oneof(
 )
 
 describe('a payload of a service', () => {
-  test('survives a round trip', () => {
-    fc.assert(
+  test('survives a round trip', async () => {
+    await fc.assert(
       fc.property(payload, one => {
         expect(decoded(encoded(one)).map(key)).toEqual([key(one)])
       }),
@@ -62,9 +62,9 @@ describe('a payload of a service', () => {
 })
 
 describe('a received message', () => {
-  test('always decodes to at most one payload', () => {
+  test('always decodes to at most one payload', async () => {
     let payloads = 0
-    fc.assert(
+    await fc.assert(
       fc.property(service, message => {
         const bytes = encodeGroupMessage({ groups: ['a'], body: encodeService(message) }, 'little')
         const found = decoded(latin1(bytes))
@@ -75,8 +75,8 @@ describe('a received message', () => {
     )
     expect(payloads).toBeGreaterThan(100)
   })
-  test('yields no payload if its bytes are invalid', () => {
-    fc.assert(
+  test('yields no payload if its bytes are invalid', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
         expect(decoded(latin1(bytes)).length).toBeLessThanOrEqual(1)
       }),

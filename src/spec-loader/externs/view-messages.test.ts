@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { external } from '../../core/external.ts'
 import { key, type List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -70,8 +70,8 @@ function withData(data: Uint8Array): string {
 }
 
 describe('a message of a view filter', () => {
-  test('survives a round trip', () => {
-    fc.assert(
+  test('survives a round trip', async () => {
+    await fc.assert(
       fc.property(payload, one => {
         expect(decoded(encoded(one)).map(key)).toEqual([key(one)])
       }),
@@ -90,7 +90,7 @@ describe('a message of a view filter', () => {
     const at = rec({ ring: rec({ rep: 1, seq: 1 }), round: 2 ** 32 })
     expect(encoded(rec({ kind: 'FilterMcast', group: 'g', message: rec({ kind: 'Ready', at }) }))).toBe('')
   })
-  test('that is damaged or random is rejected, or survives a round trip', () => {
+  test('that is damaged or random is rejected, or survives a round trip', async () => {
     const telling = fc.constantFrom(0, 1, 2, 127, 128, 255)
     const change = fc.record({
       at: fc.nat(),
@@ -112,7 +112,7 @@ describe('a message of a view filter', () => {
     )
     let taken = 0
     let refused = 0
-    fc.assert(
+    await fc.assert(
       fc.property(made, data => {
         const [found] = decoded(withData(data))
         if (found === undefined) refused++

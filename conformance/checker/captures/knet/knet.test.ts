@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { CIPHERS, HASHES, sealer } from '../../../../src/formats/knet/crypto.ts'
 import { split } from '../../../../src/formats/knet/fragments.ts'
@@ -71,9 +71,9 @@ describe('the messages in a capture of knet', () => {
     expect(read([...hello, ...twice]).ring).toEqual(expected)
   })
 
-  test('are all found but one when a datagram is damaged', () => {
+  test('are all found but one when a datagram is damaged', async () => {
     const place = fc.integer({ min: hello.length, max: oneLink.length - 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(place, fc.nat(30), fc.nat(255), (hit, at, byte) => {
         const damage = (one: Datagram) => ({ ...one, payload: one.payload.map((old, i) => (i === at ? byte : old)) })
         const { ring } = read(

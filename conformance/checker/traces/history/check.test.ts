@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { rec } from '../../../../src/core/value.ts'
 import { close } from '../../../../src/explore/model/close.ts'
@@ -72,7 +72,7 @@ describe('an invariant', () => {
     }
   }
 
-  test('without clocks gets the verdict of a brute force over all interleavings', () => {
+  test('without clocks gets the verdict of a brute force over all interleavings', async () => {
     const seen = new Set<string>()
     const scripts = fc.array(fc.tuple(fc.constantFrom(1, 2), fc.boolean()), { minLength: 4, maxLength: 7 })
     const property = fc.property(scripts, script => {
@@ -86,7 +86,7 @@ describe('an invariant', () => {
       seen.add(expected)
       expect(judged(files, one).judgement).toBe(expected)
     })
-    fc.assert(property, { numRuns: 100 })
+    await fc.assert(property, { numRuns: 100 })
     expect(seen.size).toBe(3)
   })
 

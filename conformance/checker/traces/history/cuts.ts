@@ -90,7 +90,7 @@ export class Lattice {
 
   /** Takes all enabled steps that are invisible to the claim. That is sound because no step disables another. */
   #skipInvisible(from: Cut): Cut {
-    for (let cut = from; ; ) {
+    for (let cut = from; ;) {
       const nodeIndex = this.#enabled(cut).find(one => !this.#isVisible(cut.locals[one] as LocalState))
       if (nodeIndex === undefined) return cut
       cut = this.#observer.after(cut, nodeIndex)

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { report } from '../report.ts'
 import { byNode, type File, judged, line, specsOf } from '../testing/runs.ts'
@@ -87,7 +87,7 @@ describe('a plain trace', () => {
     })
   })
 
-  test('gets a judgement whatever its lines hold', () => {
+  test('gets a judgement whatever its lines hold', async () => {
     const property = fc.property(
       fc.nat(good.length - 1),
       fc.constantFrom(...keyNames),
@@ -96,7 +96,7 @@ describe('a plain trace', () => {
         expect(said(good.map((one, i) => (i === at ? { ...one, [key]: value } : one)))).toMatch(/accepted|undetermined/)
       },
     )
-    fc.assert(property, { numRuns: 80 })
+    await fc.assert(property, { numRuns: 80 })
   })
 })
 
@@ -134,11 +134,11 @@ describe('a mapping', () => {
     expect([1, 2].map(token => judged([run(token)], { ...specs, mapping }).judgement)).toEqual(['accepted', 'rejected'])
   })
 
-  test('that is wrong is refused with a line and column', () => {
+  test('that is wrong is refused with a line and column', async () => {
     expect(parseMapping('{\n"nodes": {"a": 0}}', 'map')).toMatch(/^map:2:\d+: expected a node id/)
     expect(parseMapping('{"name": {}}', 'map')).toContain('did you mean names?')
     const sections = fc.dictionary(fc.constantFrom('keys', 'events', 'nodes', 'names', 'model'), fc.jsonValue())
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

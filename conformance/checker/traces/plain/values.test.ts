@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Shape } from '../../../../src/core/shape.ts'
 import { key, mapOf, setOf } from '../../../../src/core/value.ts'
@@ -13,10 +13,10 @@ const cases = [
 const tally: Shape = { kind: 'enum', name: 'Tally', cases }
 const read = (shape: Shape, json: unknown) => key(valueIn(shape, json, noMapping, 'it'))
 
-test('a value is the same as Python, Go and Muster write it', () => {
+test('a value is the same as Python, Go and Muster write it', async () => {
   const pairs = fc.uniqueArray(fc.tuple(fc.integer(), fc.array(fc.integer({ min: 1 }))), { selector: ([term]) => term })
   const inGo = (nodes: number[]) => (nodes.length > 0 ? Object.fromEntries(nodes.map(node => [node, true])) : null)
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, all => {
       for (const json of [
         all,
@@ -30,9 +30,9 @@ test('a value is the same as Python, Go and Muster write it', () => {
   expect(read(tally, { kind: 'counted', by_term: { 1: [2] } })).toBe('("Counted",<1:{2}>)')
 })
 
-test('anything else is refused as unreadable', () => {
+test('anything else is refused as unreadable', async () => {
   expect(() => read(votes, { 1: [0] })).toThrow('it[1][0]: expected a node id')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom<Shape>(votes, tally), fc.jsonValue(), (shape, json) => {
       try {
         read(shape, json)

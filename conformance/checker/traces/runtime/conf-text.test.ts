@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { recordedLines } from '../../../../src/trace/conf-lines.ts'
 import { sectionsAt } from './conf-text.ts'
 
-test('the recorded lines of any text have the same node ids as the text', () => {
+test('the recorded lines of any text have the same node ids as the text', async () => {
   const line = fc.constantFrom(
     'nodelist {',
     'node {',
@@ -21,7 +21,7 @@ test('the recorded lines of any text have the same node ids as the text', () => 
     const text = ['nodelist {', ...lines].join('\n')
     expect(ids(recordedLines(text))).toEqual(ids(text))
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 test('sections that are nested too deeply give nothing', () => {

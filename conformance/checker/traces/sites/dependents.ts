@@ -29,7 +29,7 @@ function read({ constraints, resources }: Cib): Dependents {
   for (const [index, { name, sort }] of needs.length > 0 ? resources.items.entries() : []) {
     if (sort !== 'Primitive') continue
     const lineage: number[] = []
-    for (let at: number | null = index; at !== null && lineage.push(at) < maxDepth; )
+    for (let at: number | null = index; at !== null && lineage.push(at) < maxDepth;)
       at = resources.at(at)?.parent ?? null
     const own = needs.filter(one => lineage.includes(one.resource))
     for (const promoted of [false, true]) {

@@ -88,7 +88,7 @@ export class Reactor {
   #run(from: ClusterState, asController: boolean): ReactionResult {
     const keys: string[] = []
     const rounds: TransitionResult[] = []
-    for (let at = from; ; ) {
+    for (let at = from; ;) {
       const key = keyOf(at.cib)
       const predicted = asController ? predictTransition(at, this.#site.fencer) : undefined
       const plan = predicted?.plan ?? this.plan(at.cib, key)

@@ -56,7 +56,7 @@ async function statusOnRing(node: Ask): Promise<ResourcesStatus> {
 
 /** Waits for these resources alone, since the rest of the cluster may be busy for much longer. Returns why one has not stopped. */
 export async function whyNotStopped(node: Ask, ids: readonly string[], timeout: number): Promise<string | undefined> {
-  for (const deadline = performance.now() + timeout; ; ) {
+  for (const deadline = performance.now() + timeout; ;) {
     const isIdle = await node({ do: 'resources-wait', timeout: pollMs }).then(
       () => true,
       (error: unknown) => (error instanceof Refusal ? false : Promise.reject(error)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { everyElement } from '../testing/every-element.ts'
 import { ParseError } from '../text/words.ts'
@@ -86,7 +86,7 @@ test.each([
   expect(errorOf(`primitive a Dummy\n${line}\n`)).toContain(message)
 })
 
-test('any name and value survive', () => {
+test('any name and value survive', async () => {
   const word = fc.string({ unit: fc.constantFrom(...'a1 \t\n\r"\'\\=#$@:;|&<>(ü“\u00a0\u2028'), maxLength: 8 })
   const property = fc.property(fc.oneof(fc.constant('x'), word), word, (name, value) => {
     const set = element('instance_attributes', {}, [element('nvpair', { name, value })])
@@ -94,10 +94,10 @@ test('any name and value survive', () => {
     const [read] = readObjects(printObjects([{ section: 'resources', element: one }], 'shown'))
     expect(within(read?.element, 'instance_attributes', 'nvpair')?.attributes).toEqual({ name, value })
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
-test('a damaged text is read and printed, or refused with a position', () => {
+test('a damaged text is read and printed, or refused with a position', async () => {
   const words = text.split(/( |\n)/)
   const property = fc.property(fc.nat(words.length), fc.nat(4), fc.constantFrom(...words), (at, count, word) => {
     const damaged = words.toSpliced(at, count, word).join('')
@@ -105,5 +105,5 @@ test('a damaged text is read and printed, or refused with a position', () => {
     if (error === undefined) expect(again(again(damaged))).toBe(again(damaged))
     else expect(error).toMatch(/^[1-9]\d*:[1-9]\d*: /)
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { element } from '../verbatim.ts'
 import type { Element } from '../xml.ts'
 

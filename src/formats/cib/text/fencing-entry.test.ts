@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readFencingEntry } from './fencing-entry.ts'
 
@@ -14,7 +14,7 @@ const entry = fc.record({
   time: fc.constantFrom('2026-01-02 10:00:00Z', '2026-01-02 10:00:00.123456 +01:00'),
 })
 
-test('the plain and the detailed form of an entry are read alike', () => {
+test('the plain and the detailed form of an entry are read alike', async () => {
   const property = fc.property(entry, fc.constantFrom('', ' last'), (e, last) => {
     const [head, result] = [`${e.action} of ${e.target}`, e.result + (e.reason ? ` (${e.reason})` : '')]
     const by = e.delegate ? ` by ${e.delegate}` : ''
@@ -24,5 +24,5 @@ test('the plain and the detailed form of an entry are read alike', () => {
     )
     expect(readFencingEntry(`${head} ${result}: ${fields}`)).toMatchObject(e)
   })
-  fc.assert(property, { seed: 57 })
+  await fc.assert(property, { seed: 57 })
 })

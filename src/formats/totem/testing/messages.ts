@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ServiceMessage, SyncMessage } from '../messages.ts'
 import { i32, ring, u32 } from './arbitraries.ts'
 

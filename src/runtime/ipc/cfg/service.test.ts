@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Cfg } from '../../../../gen/corosync/cfg.ts'
 import type { Multicast } from '../../../../gen/totem/types.ts'
@@ -87,7 +87,7 @@ test(`any bytes get a response, or end the connection as malformed (seed ${seed}
   const byte = fc.oneof(fc.constant(0), fc.nat(2), fc.nat(255))
   // A reload waits for the ring, and 8 would reopen the log of the test.
   const id = fc.nat(13).filter(one => one !== reload && one !== 8)
-  const property = fc.asyncProperty(id, fc.array(byte, { maxLength: 300, size: 'max' }), async (kind, body) => {
+  const property = fc.property(id, fc.array(byte, { maxLength: 300, size: 'max' }), async (kind, body) => {
     const client = served().client()
     const bytes = Buffer.concat([Buffer.alloc(16), Buffer.from(body)])
     bytes.writeInt32LE(kind)

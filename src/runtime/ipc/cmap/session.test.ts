@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { connect } from '../testing/client.ts'
 import { type CsError, errors, type Field, type Request } from '../wire.ts'
@@ -91,7 +91,7 @@ describe('the requests of libcmap', () => {
     expect([set('a.c', u8(1)), set('a.b', u8(2))]).toEqual(['NoMemory', 'Ok'])
   })
 
-  test(`an iteration gives the keys of its prefix in order, while they are deleted (seed ${seed})`, () => {
+  test(`an iteration gives the keys of its prefix in order, while they are deleted (seed ${seed})`, async () => {
     const name = (minLength: number) =>
       fc.string({ unit: fc.constantFrom('a', 'B', '.', '_'), minLength, maxLength: 4 })
     const property = fc.property(fc.uniqueArray(name(3), { maxLength: 30 }), name(0), (keys, prefix) => {
@@ -106,10 +106,10 @@ describe('the requests of libcmap', () => {
       expect(found).toEqual(keys.filter(key => key.startsWith(prefix)).sort())
       expect(store.size().keys).toBe(keys.length - Math.ceil(found.length / 2))
     })
-    fc.assert(property, { seed, numRuns: 100 })
+    await fc.assert(property, { seed, numRuns: 100 })
   })
 
-  test(`any bytes get a response, or end the connection as malformed, and store only valid keys (seed ${seed})`, () => {
+  test(`any bytes get a response, or end the connection as malformed, and store only valid keys (seed ${seed})`, async () => {
     const number = fc.oneof(fc.nat(13), fc.nat(300), fc.nat(2 ** 31 - 1))
     const fields = { id: fc.nat(10), key: fc.string({ maxLength: 6 }), length: number, a: number, b: number }
     const request = fc.record({
@@ -130,6 +130,6 @@ describe('the requests of libcmap', () => {
       }
       expect([...store.under('').keys()].every(isKeyName)).toBe(true)
     })
-    fc.assert(property, { seed, numRuns: 200 })
+    await fc.assert(property, { seed, numRuns: 200 })
   })
 })

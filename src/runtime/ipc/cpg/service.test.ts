@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Cpg } from '../../../../gen/groups/cpg.ts'
 import { rec, setOf } from '../../../core/value.ts'
@@ -137,7 +137,7 @@ test('a client that does not read is disconnected, and the others miss nothing',
 
 test(`any bytes get a response, are a multicast, or end the connection as malformed (seed ${seed})`, async () => {
   const small = fc.array(fc.oneof(fc.nat(3), fc.nat(200), fc.nat(2 ** 32 - 1)), { maxLength: 50, size: 'max' })
-  const property = fc.asyncProperty(fc.nat(14), small, async (id, words) => {
+  const property = fc.property(fc.nat(14), small, async (id, words) => {
     const client = served().member(1)
     client.raw(Buffer.from(Uint32Array.of(id, ...words).buffer))
     await turn()

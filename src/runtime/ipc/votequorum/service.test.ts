@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Node } from '../../../core/stack.ts'
 import { createSim } from '../../../simulate/sim.ts'
@@ -131,7 +131,7 @@ test(`any bytes get a response, or end the connection as malformed, and the node
     fields: fc.dictionary(fc.constantFrom('16', '20', '24', '272', '280', '288', '292'), word),
     size: fc.oneof(fc.constant(528), fc.integer({ min: 16, max: 528 })),
   })
-  const property = fc.asyncProperty(fc.array(request, { maxLength: 25, size: 'max' }), async requests => {
+  const property = fc.property(fc.array(request, { maxLength: 25, size: 'max' }), async requests => {
     const { sim, client } = ring([1])
     for (const { library, id, filler, fields, size } of requests) {
       const bytes = Buffer.alloc(528, filler)

@@ -104,7 +104,7 @@ class Mesh {
     socket.setNoDelay()
     socket.on('error', error => this.#drop(connection, error.message))
     socket.on('close', () => this.#drop(connection, 'it closed the connection'))
-    socket.on('data', chunk => {
+    socket.on('data', (chunk: Buffer) => {
       if (connection.peer) connection.silent = 0
       for (const bytes of read(chunk)) if (!socket.destroyed && !this.#closed) this.#onFrame(connection, bytes)
     })

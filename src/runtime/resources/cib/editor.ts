@@ -28,8 +28,7 @@ import { editTurns } from './turns.ts'
 /** `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
 export type Refused = Failure & { readonly incomplete?: true }
 export type EditResult =
-  | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
-  | Refused
+  { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] } | Refused
 
 export type Preview = {
   readonly xml: string

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { coldStart } from '../../../../gen/cluster/planner/workload.ts'
 import { idleInput, planTransition } from '../../../../gen/cluster/planner.ts'
@@ -24,7 +24,7 @@ test('an endless computation is interrupted', () => {
   expect(realPlanner.within(5, { name, argument: 1, compute })).toBeUndefined()
 })
 
-test('any value passes to a thread, and comes back as the very same', () => {
+test('any value passes to a thread, and comes back as the very same', async () => {
   const { value } = fc.letrec(tie => ({
     value: fc.oneof(
       { maxDepth: 4 },
@@ -42,7 +42,7 @@ test('any value passes to a thread, and comes back as the very same', () => {
     const copy = pass(here, there, one)
     return key(copy) === key(one) && pass(there, here, copy) === one
   })
-  fc.assert(property, { examples: [[large]] })
+  await fc.assert(property, { examples: [[large]] })
 })
 
 test('an abandoned plan is not computed on this thread instead', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Cluster, satellitesOf } from '../../../../gen/cluster/messages.ts'
 import { emptyHistory } from '../../../../gen/cluster/outcomes.ts'
@@ -133,8 +133,8 @@ describe('the parameters of a job', () => {
     expect(readSupply(supplyText(source, supply))).toEqual(supply)
   })
 
-  test('are not read from other text', () => {
+  test('are not read from other text', async () => {
     const check = (text: string) => readSupply(text) === undefined
-    fc.assert(fc.property(fc.oneof(fc.json(), fc.string()), check), { seed: 45, numRuns: 200 })
+    await fc.assert(fc.property(fc.oneof(fc.json(), fc.string()), check), { seed: 45, numRuns: 200 })
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Crypto } from '../../../formats/knet/crypto.ts'
 import { Handle } from './handle.ts'
@@ -199,11 +199,11 @@ describe('two ends of knet', () => {
     expect(pair.states()).toEqual(before)
   })
 
-  test('without a key no frame does lasting harm', () => {
+  test('without a key no frame does lasting harm', async () => {
     const pair = new Pair(plain)
     const type = fc.constantFrom(0, 0x81, 0x82, 0x83, 0x84)
     const rest = fc.array(fc.oneof(fc.nat(1), fc.nat(255)), { maxLength: 40, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(type, rest, (kind, more) => {
         pair.receive({ link: 0, to: 2, bytes: Uint8Array.of(1, kind, 0, 1, 0, 0, ...more) })
       }),

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { buffer } from 'node:stream/consumers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { seed, usually } from '../../../testing/random.ts'
 import { realClock } from '../../host/clock.ts'
@@ -24,7 +24,7 @@ describe('requests', () => {
   const commands = fc.constantFrom('CLst', 'Peer', 'CGnt', 'CRvk', 'ASet', 'AGet', 'ADel', 'ALst')
   const run = { seed, numRuns: usually(300) }
 
-  test('with a key, a request with a flipped bit is refused', () => {
+  test('with a key, a request with a flipped bit is refused', async () => {
     const property = fc.property(commands, fc.nat(), fc.nat(7), (cmd, place, bit) => {
       const bytes = request(cmd)
       expect(decodeRequest(bytes, key)).toMatchObject({ ticket: 'shop' })
@@ -32,10 +32,10 @@ describe('requests', () => {
       bytes[at] = (bytes[at] as number) ^ (1 << bit)
       expect(decodeRequest(bytes, key)).toHaveProperty('refused')
     })
-    fc.assert(property, run)
+    await fc.assert(property, run)
   })
 
-  test('without one, any bytes give a request within its limits or a reason', () => {
+  test('without one, any bytes give a request within its limits or a reason', async () => {
     const property = fc.property(commands, fc.nat(300), fc.nat(200), fc.nat(255), (cmd, at, length, value) => {
       const whole = request(cmd, null)
       const bytes = whole.fill(value, Math.min(at, whole.length), Math.min(at + length, whole.length))
@@ -45,7 +45,7 @@ describe('requests', () => {
         true,
       )
     })
-    fc.assert(property, run)
+    await fc.assert(property, run)
   })
 })
 

@@ -1,5 +1,5 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mapOf, rec, same } from '../../../core/value.ts'
 import { memberId, readAddress } from '../../../formats/booth/address.ts'
@@ -48,15 +48,15 @@ const codec = key =>
     now: () => 0,
     key,
   })
-const [example] = fc.sample(statements, { seed: 1, numRuns: 1 })
+const [example] = await fc.sample(statements, { seed: 1, numRuns: 1 })
 
-test.each([[undefined], [Buffer.alloc(32, 'k')]])('a statement crosses the wire unchanged', key => {
+test.each([[undefined], [Buffer.alloc(32, 'k')]])('a statement crosses the wire unchanged', async key => {
   const crosses = message =>
     same(codec(key).decode(codec(key).encode(ofTicket('shop', message), 2).bytes).message.of, message)
-  fc.assert(fc.property(statements, crosses), run)
+  await fc.assert(fc.property(statements, crosses), run)
 })
 
-test('a damaged statement never throws, and with a key it is refused', () => {
+test('a damaged statement never throws, and with a key it is refused', async () => {
   for (const key of [undefined, Buffer.alloc(32, 'k')]) {
     const { bytes } = codec(key).encode(ofTicket('shop', example), 2)
     // The last four bytes of a MAC are padding.
@@ -65,7 +65,7 @@ test('a damaged statement never throws, and with a key it is refused', () => {
       const read = codec(key).decode(bytes.with(at, bytes[at] ^ (1 << bit)))
       return !key || 'refused' in read
     })
-    fc.assert(damaged, run)
+    await fc.assert(damaged, run)
   }
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
@@ -155,16 +155,16 @@ describe('decoders', () => {
     dryRun: fc.boolean(),
   })
 
-  test('an offer and a record are read as they were written', () => {
+  test('an offer and a record are read as they were written', async () => {
     const property = fc.property(offers, fc.nat(), (offer, digest) => {
       expect(decodeMessage(encodeMessage(offer as Offer))).toEqual(offer)
       const record = { version: offer.version, digest }
       expect(recordIn(withRecord(cib(''), offer.ticket, record), offer.ticket)).toEqual(record)
     })
-    fc.assert(property, run)
+    await fc.assert(property, run)
   })
 
-  test('any field may be anything, and a reply never carries control characters', () => {
+  test('any field may be anything, and a reply never carries control characters', async () => {
     const reply = {
       format: 1,
       kind: 'reply',
@@ -180,7 +180,7 @@ describe('decoders', () => {
       const read = decodeMessage(bytes)
       if (!('refused' in read)) expect(read.kind === 'reply' && read.lines.join()).not.toMatch(/\p{Cc}/u)
     })
-    fc.assert(property, run)
+    await fc.assert(property, run)
   })
 
   const read = (text: string) => readSettings(text, 'f', new Set(['shop']))
@@ -192,7 +192,7 @@ describe('decoders', () => {
     expect(read(text).get('shop')).toEqual({ accept: true, send: 60_000, values })
   })
 
-  test('other settings are read or refused with their line', () => {
+  test('other settings are read or refused with their line', async () => {
     const pieces = fc.constantFrom(
       'ticket = shop\n',
       'accept',
@@ -214,6 +214,6 @@ describe('decoders', () => {
         expect((error as Error).message).toMatch(/^f:\d+: (?!Cannot)\w/)
       }
     })
-    fc.assert(property, run)
+    await fc.assert(property, run)
   })
 })
