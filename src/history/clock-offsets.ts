@@ -3,7 +3,7 @@
  * put forward, by as much as a message would otherwise arrive before it was sent. So all follow the fastest one, and a clock that has
  * stood still shortens nothing.
  */
-import { type ClockLink, drift, type Sample } from '../trace/instants.ts'
+import type { ClockLink, Sample } from '../trace/instants.ts'
 import type { Period } from './entries.ts'
 import { firstWhere } from './periods.ts'
 
@@ -56,6 +56,9 @@ export function alignedClocks(names: ReadonlySet<string>, links: readonly ClockL
     if (!open.map(advance).includes(true)) (open[0] as Lane).next++
   return new Map([...lanes].map(([name, { scale }]) => [name, scale]))
 }
+
+/** Two clocks that are not being slewed differ in rate by less than this. */
+const drift = 0.021
 
 /** The time of a reading in its group. It is a period if the clock has lost more time around it than drift explains. */
 export function scaled({ offset, jumps }: Scale, time: number): Period {

@@ -17,6 +17,3 @@ export interface ClockLink {
   readonly to: string
   readonly samples: readonly Sample[]
 }
-
-/** Events on two clocks are ordered as if each clock drifted by at most 1 %. */
-export const drift = 0.021

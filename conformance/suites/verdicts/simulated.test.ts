@@ -22,8 +22,17 @@ test('a node with resources has the properties of the ring too, and one alone na
   expect(alone.uncheckedSignals).toContain('ShutdownEscalated')
 })
 
+const firstSite = ['a1', 'a2', 'a3']
+const grant = { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
+
 test('a service at two sites is rejected, and one site alone says that it cannot tell', async () => {
-  await recorded('two-sites-overlap', async ({ run, check, machines }) => {
+  // The members of this set-up are told no stop time, so the slow stop outlasts their wait.
+  const faults = [
+    grant,
+    { at: 15_000, kind: 'agent-slow', action: 'stop', on: firstSite, ms: 40_000 },
+    { at: 15_000, kind: 'kill', unit: 'booth', on: ['a1'], ms: 32_000 },
+  ]
+  await withRecordedRun({ ...keptTrial('uncertain-clocks', spec), faults }, async ({ run, check, machines }) => {
     expect(run.excused).toBeGreaterThan(0)
     expect(rejectionIn(await check())).toMatch(/^sites.*shop was active at two sites/)
     const [site] = await check(machines.filter(name => name.startsWith('b')))
@@ -40,9 +49,7 @@ test('an overlap within the uncertainty of the clocks is undetermined, although 
   })
 })
 
-const firstSite = ['a1', 'a2', 'a3']
 async function sitesAfter(...faults) {
-  const grant = { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
   const trial = { ...keptTrial('uncertain-clocks', spec), faults: [grant, ...faults] }
   return withRecordedRun(trial, async ({ check }) => (await check()).at(-1))
 }

@@ -97,6 +97,18 @@ scenario "the roll call finds a dead member, and its return" on ThreeMembers wit
   expect emitted(MembersForced) == [MembersForced(missing: {}, wasDue: false)]
 }
 
+scenario "a restarted member with a promise is not settled until it has heard who owns the ticket" on ThreeMembers {
+  settle for 10s
+  split { 1, 2 }, { 3 }
+  crash 3
+  restart 3
+  settle for 1s
+  expect 3.stated is Some(own) and not own.settled
+  heal
+  settle for 10s
+  expect 3.stated is Some(own) and own.settled
+}
+
 scenario "after a step of its clock the owner renews at once" on ThreeMembers {
   settle for 1s
   run ClockStepped at 1

@@ -65,15 +65,11 @@ const returning = [
   ...edits(100_000, 'four', 'arbitrator', 'arbitrator2'),
 ]
 
-test.each([
-  ['and not backsFormerOwner(facts)', ''],
-  // A restarted member has not yet heard of the later owner.
-  ['and Some(site) != latestOwner()', 'and latestOwner() != None and Some(site) != latestOwner()'],
-])('a step does not rely on members that back a former owner: %s', async (from, to) => {
+test('a step does not rely on members that back a former owner', async () => {
   const stopped = 'b1: [shop is no longer active'
   const { property, log } = await play(keptTrial('step-beside-promises', spec), returning)
   expect([property, log.includes(stopped)]).toEqual([undefined, false])
-  const hasty = await mutant('RegistryMembers', from, to)
+  const hasty = await mutant('RegistryMembers', 'and not backsFormerOwner(facts)', '')
   expect((await play(keptTrial('step-beside-promises', hasty), returning)).log).toContain(stopped)
 })
 

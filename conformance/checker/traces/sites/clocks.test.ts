@@ -18,10 +18,10 @@ test('messages order the readings of clocks that differ', () => {
   expect(after(at('a', 1001))).toBe(1)
 })
 
-test('the uncertainty grows with the time since the last message', () => {
+test('the uncertainty grows with the time since the last message, and covers clocks that are slewed apart', () => {
   const after = clocks().after(at('a', 101_000))
-  expect(after(at('b', 3_702_000))).toBeLessThan(0)
-  expect(after(at('b', 3_707_000))).toBeGreaterThan(0)
+  expect(after(at('b', 3_601_100 + (100_000 * 13) / 11))).toBeLessThan(0)
+  expect(after(at('b', 3_745_000))).toBeGreaterThan(0)
 })
 
 test('nothing is ordered against the direction of all messages', () => {

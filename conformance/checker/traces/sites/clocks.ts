@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { type ClockLink, drift, type Instant, type Sample } from '../../../../src/trace/instants.ts'
+import type { ClockLink, Instant, Sample } from '../../../../src/trace/instants.ts'
 import type { Stretch } from '../stretch.ts'
 
 /** Of the messages between two clocks within this time, the fastest is kept. */
@@ -9,6 +9,8 @@ const jumpMs = 250
 const maxSamples = 4096
 /** From a node through its member, an arbitrator and the other member to a node of that site, with two to spare. */
 const maxHops = 6
+/** As the leases do, this allows for clocks that are slewed by a twelfth in opposite directions. */
+const drift = 13 / 11 - 1
 
 /** The processes of one machine share a clock. A trace that does not name it has one of its own. */
 export function instantOf({ header, at, clockStep }: Stretch, time: number): Instant {
