@@ -200,7 +200,7 @@ afterAll(provideServices)
 function twins(program: TProgram): void {
   const generated = loadGenerated(program)
   const all = [...program.modules.values()].flatMap(module => module.machines)
-  test.each(all.map(machine => [machine.name, machine] as const))('%s', (name, machine) => {
+  test.each(all.map(machine => [machine.name, machine] as const))('%s', async (name, machine) => {
     const read = interpretMachine(machine, program)
     const made = generated.get(name)
     if (!made) throw new Error(`${name} was not generated`)
