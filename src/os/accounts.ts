@@ -13,6 +13,12 @@ export function clusterAccount(): Account | undefined {
   return { uid: Number(uid), gid: Number(gid) }
 }
 
+/** The id of Pacemaker's group, likewise. */
+export function clusterGroup(): number | undefined {
+  const [, , gid] = rows('/etc/group', ':').find(([name]) => name === 'haclient') ?? []
+  return gid !== undefined && isMapped('gid', Number(gid)) ? Number(gid) : undefined
+}
+
 /** Whether the group has only this user in it. Many distributions create such a group for each user, and set the umask to 002. */
 export function isPrivateGroup({ uid, gid }: Account): boolean {
   const [user, ...others] = rows('/etc/passwd', ':').filter(row => row[3] === String(gid))

@@ -40,6 +40,7 @@ export const slowTests: readonly string[] = [
   'src/cli/gen/tla.test.ts',
   'src/cli/mutate/unnoticed.test.ts',
   'src/cli/node/network.test.ts',
+  'src/cli/readers.test.ts',
   'src/cli/report/report.test.ts',
   'src/cli/resources/configure/configure.test.ts',
   'src/cli/resources/routine.test.ts',

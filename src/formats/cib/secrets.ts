@@ -31,6 +31,11 @@ export function masked(text: string): string {
   return result + text.slice(result.length)
 }
 
+/** The value of an attribute, as a status shows it. */
+export function maskedValue(name: string, value: string): string {
+  return isSecretName(name) ? '***' : masked(value)
+}
+
 type Parameters = Iterable<readonly [name: string, value: string]>
 
 /** Returns a function that removes the secrets among these parameters from an agent's output. */

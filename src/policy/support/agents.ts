@@ -62,9 +62,13 @@ function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {
   }
   if (type === 'null')
     return [differs(element, `${id}: the plugin null reports success without fencing, so it is only for tests`)]
-  if (!type.startsWith('fence_') && type !== 'external/sbd')
+  if (!type.startsWith('fence_') && !type.startsWith('external/'))
     return [
-      unsafe(element, `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents and external/sbd`, id),
+      unsafe(
+        element,
+        `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents and external/* plugins`,
+        id,
+      ),
     ]
   const limits = parameters
     .filter(({ name, value }) => name === 'pcmk_action_limit' && value !== '1')

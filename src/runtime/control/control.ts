@@ -14,6 +14,7 @@ import { countRequest } from '../host/heap.ts'
 import type { ErrorCode, Failure } from '../protocol/errors.ts'
 import { type Client, type ControlHandlers, maxLineBytes, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
+import { socketForUser } from './readers-path.ts'
 import { forOneRequest } from './spare-connections.ts'
 
 /** The limits on regular connections, and on the spare ones beyond them. */
@@ -102,7 +103,7 @@ export function ask(
 ): Promise<Json> {
   return new Promise((resolve, reject) => {
     checkPath(path)
-    const socket = connectTrusted({ path })
+    const socket = connectTrusted({ path: socketForUser(path) })
     let text = ''
     socket.setEncoding('utf8')
     socket.setTimeout(ms).on('timeout', async () => {
@@ -129,7 +130,7 @@ export function ask(
 export function follow(path: string, request: { readonly do: string }, onLine: (line: Json) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     checkPath(path)
-    const socket = connectTrusted({ path })
+    const socket = connectTrusted({ path: socketForUser(path) })
     let rest = ''
     socket.setEncoding('utf8')
     socket.on('connect', () => socket.write(`${JSON.stringify(request)}\n`))
@@ -144,7 +145,8 @@ export function follow(path: string, request: { readonly do: string }, onLine: (
 }
 
 const causes: Readonly<Record<string, string>> = {
-  EACCES: 'permission denied: only root and the user of the node may use its control socket',
+  EACCES:
+    'permission denied: only root and the user of the node may use its control socket, and members of haclient may read',
   ENOENT: 'no node is running there',
   ECONNREFUSED: 'the node has died',
 }
@@ -174,7 +176,7 @@ function isListening(path: string): Promise<boolean> {
  * Any client can replace the CIB, so the socket is created with mode 0600: `listen` binds before it returns. A worker thread cannot
  * set the umask, and changes the mode immediately afterwards.
  */
-function listen(server: Server, path: string): Promise<void> {
+export function listen(server: Server, path: string): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject)
     const umask = isMainThread ? process.umask(0o177) : undefined

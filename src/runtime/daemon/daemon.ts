@@ -206,7 +206,8 @@ export async function startDaemon(
 
   system.files.makeFolder(folder)
   // The control socket is opened first. That detects a running daemon before its state is touched.
-  const control = await system.openControl(options.control ?? controlPath(folder), {
+  const socket = options.control ?? controlPath(folder)
+  const control = await system.openControl(socket, {
     answer,
     gone: client => {
       for (const one of services) one.gone?.(client)
@@ -214,6 +215,12 @@ export async function startDaemon(
   })
   const clockWatch = watchClock(system, hosts, log)
   serve([clockWatch])
+  if (system.openReaders) {
+    const close = await system
+      .openReaders(socket, request => answer(request, 0))
+      .catch((error: Error) => log('node', `members of haclient cannot ask this daemon: ${error.message}`, 'warning'))
+    if (close) serve([{ close }])
+  }
   try {
     const kill = () => void finish('killed')
     await assemble({

@@ -1,6 +1,7 @@
 import { readFileSync, readlinkSync } from 'node:fs'
 import { uptime } from 'node:os'
 import { ask, openControl } from '../control/control.ts'
+import { openReaders } from '../control/readers.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
 import { type RecordFolder, recordsOf } from '../host/memory-folder.ts'
@@ -22,6 +23,7 @@ export interface System {
   readonly openKnet: (options: KnetOptions) => Promise<Transport>
   readonly openLinks: OpenLinks
   readonly openControl: typeof openControl
+  readonly openReaders?: typeof openReaders
   /** A request to the control socket of another daemon on this machine. */
   readonly ask: typeof ask
   /** Identifies the current boot of the machine. It is empty if the system provides no such id. */
@@ -70,6 +72,7 @@ export const realSystem: System = {
   openKnet,
   openLinks,
   openControl,
+  openReaders,
   ask,
   bootId,
 }

@@ -1,10 +1,12 @@
 // Every import adds to the start-up time of a tool, so this module has very few.
 
 import { connectTrusted } from '../../os/trust.ts'
+import { socketForUser } from '../control/readers-path.ts'
 import type { Failure } from '../protocol/errors.ts'
 import type { ToolName } from '../protocol/tool-requests.ts'
 import { exit } from './exit.ts'
-import type { Output } from './tool.ts'
+import type { ToolState } from './reader.ts'
+import type { Invocation, Output } from './tool.ts'
 
 // An `import` of node:fs would also load everything that the module exports lazily.
 const { readFileSync } = process.getBuiltinModule('node:fs')
@@ -24,17 +26,27 @@ export async function call(socket: string, tool: ToolName, args: readonly string
   const { CIB_file, CIB_shadow, CIB_user: user, OCF_RESOURCE_INSTANCE: instance } = process.env
   if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
   const request = { do: 'tool', tool, args, instance, user }
-  if (!CIB_file) return askWithInput(socket, request)
+  const isReader = socketForUser(socket) !== socket
+  if (!CIB_file) return isReader ? runAsReader(socketForUser(socket), request) : askWithInput(socket, request)
   let cib: string
   try {
     cib = readFileSync(CIB_file, 'utf8')
   } catch (error) {
     return failure(tool, exit.noSuchObject, `cannot read CIB_file: ${(error as Error).message}`)
   }
-  const answer = cib.length > maxSentLength ? undefined : await ask(socket, { ...request, cib })
+  const answer = isReader || cib.length > maxSentLength ? undefined : await ask(socket, { ...request, cib })
   if (answer && answer.code !== exit.notConnected) return answer
   const { fileTarget, runTool } = await import('./run-tool.ts')
   return runTool(request, fileTarget(cib, Math.floor(Date.now() / 1000)))
+}
+
+async function runAsReader(socket: string, request: Request & Invocation): Promise<Answer> {
+  const [{ readerTarget }, { runTool }] = await Promise.all([import('./reader.ts'), import('./run-tool.ts')])
+  const state = (await ask(socket, { do: 'tool-state', tool: request.tool })) as Answer | ToolState
+  if ('code' in state) return state
+  const output = await runTool(request, readerTarget(state, Math.floor(Date.now() / 1000)))
+  // Only a change reads an input.
+  return output.reads === undefined ? output : failure(request.tool, exit.noPermission, 'Permission denied')
 }
 
 export function finish({ code, stdout, stderr }: Output): void {

@@ -21,6 +21,7 @@ import type { Requests, RequestsOptions } from '../resources/requests.ts'
 import { isIdle } from '../resources/status.ts'
 import { withStatus } from '../resources/status-xml.ts'
 import { exit, ToolError } from './exit.ts'
+import { toolStateOf } from './reader.ts'
 import { fileTarget, runTool } from './run-tool.ts'
 import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
 
@@ -123,23 +124,30 @@ export function withTools(
     }
   }
 
+  function targetFor(client: number, author: Author): Target {
+    return {
+      now: seconds(system.clock),
+      configuration,
+      withStatus: () => withStatus(configuration(), node, state()),
+      verbatim: ({ status }) => {
+        const root = withoutLabels(editor.current())
+        return status ? withStatus(root, node, state()) : root
+      },
+      fencings: () => fenceHistoryOf(node, state()),
+      cluster: () => live(client, author),
+      failedPlan: () => failedPlanNotes(controller()),
+    }
+  }
+
   return {
     ...handlers,
     tool: (request, client) => {
-      const now = seconds(system.clock)
-      const target: Target = {
-        now,
-        configuration,
-        withStatus: () => withStatus(configuration(), node, state()),
-        verbatim: ({ status }) => {
-          const root = withoutLabels(editor.current())
-          return status ? withStatus(root, node, state()) : root
-        },
-        fencings: () => fenceHistoryOf(node, state()),
-        cluster: () => live(client, request.instance ? 'agent' : 'tool'),
-        failedPlan: () => failedPlanNotes(controller()),
-      }
-      return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))
+      const target = targetFor(client, request.instance ? 'agent' : 'tool')
+      return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, target.now))
+    },
+    'tool-state': (_, client) => {
+      const cib = withStatus(bare(withoutLabels(editor.current())), node, state(), 'masked')
+      return toolStateOf(targetFor(client, 'tool'), cib) as unknown as Json
     },
   }
 }

@@ -7,6 +7,8 @@ export type ErrorCode =
   /** The daemon does not know the verb, or one of its fields. */
   | 'unsupported'
   | 'starting'
+  /** The client may only read. */
+  | 'denied'
   /** The daemon runs no resources, so it has no CIB. */
   | 'no-resources'
   /** The request names a resource, a node or another object that the cluster lacks. */

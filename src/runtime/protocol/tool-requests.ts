@@ -41,4 +41,6 @@ export const toolVerbs = {
     cib: optional(text()),
     input: optional(text()),
   },
+  /** All that the tools read, without the values of parameters. The answer is the same for each `tool`. */
+  'tool-state': { tool: optional(tool) },
 } satisfies Verbs

@@ -13,7 +13,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, rec, same, type Value } from '../../core/value.ts'
 import { isMask, maskError } from '../../formats/cib/crm/masks.ts'
-import { isSecretName, masked } from '../../formats/cib/secrets.ts'
+import { maskedValue } from '../../formats/cib/secrets.ts'
 import { promotionsOf } from '../../policy/nodes.ts'
 import { namesReadBy } from '../../policy/read-attributes.ts'
 import { readingOf } from '../../policy/records.ts'
@@ -179,7 +179,7 @@ function isReadIn(cluster: Cluster, name: string): boolean {
 function attributeValue(name: string, text: string, isRead: () => boolean): AttributeValue {
   const promotion = promotionsOf(new Map([[name, text]])).at(0) ?? null
   const health = name.startsWith('#health')
-  const shown = promotion || health ? text : isSecretName(name) ? '***' : masked(text)
+  const shown = promotion || health ? text : maskedValue(name, text)
   if (shown === text) return rec({ exact: text, parsed: readingOf(text), promotion, health })
   return rec({ exact: encrypted(text), parsed: readingOf(isRead() ? text : shown), promotion, health })
 }

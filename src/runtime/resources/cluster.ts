@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { cibFrom, findingsIn, readCib } from '../../formats/cib/read-cib.ts'
-import { isSecretName, masked } from '../../formats/cib/secrets.ts'
+import { maskedValue } from '../../formats/cib/secrets.ts'
 import { bare, printVerbatim, readVerbatim } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { withCalendar } from '../../policy/calendar.ts'
@@ -170,7 +170,7 @@ function withoutSecrets(root: Element): Element {
     }
     const { name = '', value } = element.attributes
     if (value === undefined || isRead(name) || /^(?:master-|#|pcmk_)/.test(name)) return element
-    return { ...element, attributes: { ...element.attributes, value: isSecretName(name) ? '***' : masked(value) } }
+    return { ...element, attributes: { ...element.attributes, value: maskedValue(name, value) } }
   }
   return without(root)
 }

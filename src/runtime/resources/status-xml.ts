@@ -7,6 +7,7 @@ import { statusPending } from '../../../gen/policy/ocf.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'
+import { mask } from '../../formats/cib/crm/masks.ts'
 import { digestOf, nothingForcesRestart, outdatedDigest } from '../../formats/cib/digest.ts'
 import { ticketsOnStandby } from '../../formats/cib/ticket-properties.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
@@ -20,13 +21,15 @@ import { instanceOf } from './operations.ts'
 import { type Lock, locksOf } from './shutdown-locks.ts'
 
 type Values = Readonly<Record<string, string | number | boolean | null | undefined>>
+type Shown = 'clear' | 'masked'
 type Digests = (resource: string, outcome: OpHistoryEntry) => Values
 
 /**
  * A CIB with this node's view of the cluster as its status section, in the form that Pacemaker's controller writes. The first
- * member of the ring stands for the DC. Call ids only give the order within one resource, and durations are not recorded.
+ * member of the ring stands for the DC. Call ids only give the order within one resource, and durations are not recorded. For a
+ * CIB whose parameters are to be `masked`, the digests are those of the masks, so that none confirms a guess.
  */
-export function withStatus(root: Element, node: Node, state: NodeState): Element {
+export function withStatus(root: Element, node: Node, state: NodeState, parameters: Shown = 'clear'): Element {
   const view = machineState(node, state, 'Controller') as ControllerState
   const { replica, phase, quorate, attributes: written } = view
   const { cib, hosts } = replica.cluster
@@ -43,7 +46,7 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
       entry,
       ids[at] ?? '',
       transientOf(entry, transient, cib.now),
-      digestsOn(replica.cluster, scheduled[at] ?? entry),
+      digestsOn(replica.cluster, scheduled[at] ?? entry, parameters),
       locks.filter(one => one.node === entry.name),
     ),
   )
@@ -193,7 +196,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
 }
 
 /** The history records only whether parameters have changed, not their old values. */
-function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Digests {
+function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry, shown: Shown): Digests {
   const known = configurationOf(cluster)
   const attributes = mapOf([...new Map([...merged(permanent, emptyContext), ...merged(transient, emptyContext)])])
   const find = known && parametersIn(known.document, known.resources, attributes)
@@ -204,7 +207,10 @@ function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Diges
     // The deletion of a resource counts as a change unless it had no parameters.
     if (!found) return { 'op-digest': outcome.parameters === 'Same' ? digestOf(new Map()) : outdatedDigest }
     if (outcome.parameters === 'Reloadable') return { 'op-digest': outdatedDigest, ...nothingForcesRestart }
-    return { 'op-digest': digestOf(digestedParameters(known.document, found, outcome, attributes).all) }
+    const { all } = digestedParameters(known.document, found, outcome, attributes)
+    if (shown === 'clear') return { 'op-digest': digestOf(all) }
+    const masks = [...all].map(([name, value]) => [name, name.startsWith('CRM_meta_') ? value : mask] as const)
+    return { 'op-digest': digestOf(new Map(masks)) }
   }
 }
 

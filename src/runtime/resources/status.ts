@@ -13,7 +13,7 @@ import { emptyContext } from '../../../gen/policy/values.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { isSecretName, masked } from '../../formats/cib/secrets.ts'
+import { maskedValue } from '../../formats/cib/secrets.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { heldByRestart } from '../../policy/edits/roles.ts'
 import { unameOf } from '../../policy/edits/tree.ts'
@@ -229,7 +229,7 @@ export function shownAttributes(
     const values = new Map(document && textsOf(document, entry, 'instance_attributes', emptyContext))
     for (const one of transient) if (one.node === node && one.written !== null) values.set(one.name, one.written)
     const names = [...values.keys()].sort()
-    return Object.fromEntries(names.map(name => [name, isSecretName(name) ? '***' : masked(values.get(name) ?? '')]))
+    return Object.fromEntries(names.map(name => [name, maskedValue(name, values.get(name) ?? '')]))
   }
 }
 

@@ -34,7 +34,7 @@ test.each(
     'a bundle': cib('<bundle id="b"/>'),
     'a remote node': cib(agent('ocf:pacemaker:remote')),
     'a guest node': cib(trial('vm', meta({ 'remote-node': 'guest' }))),
-    'a Linux-HA plugin': cib(agent('stonith::external/ssh')),
+    'a compiled Linux-HA plugin': cib(agent('stonith::apcmaster')),
     nagios: cib(agent('nagios::check_tcp')),
     'ClusterMon by a template': cib(
       `${agent('ocf:pacemaker:ClusterMon').replaceAll('primitive', 'template')}<primitive id="p" template="r"/>`,
@@ -66,6 +66,7 @@ test.each(
 test.each(
   Object.entries({
     sbd: cib(agent('stonith::fence_sbd')),
+    'an external plugin': cib(agent('stonith::external/ec2')),
     'the plugin for sbd': cib(agent('stonith::external/sbd')),
     controld: cib(agent('ocf:pacemaker:controld')),
     ping: cib(agent('ocf:pacemaker:ping')),

@@ -1,3 +1,4 @@
+import path from 'node:path'
 import { isSuccessfulExit, mayRetry, retryDelay } from '../../../../gen/cluster/fence-devices.ts'
 import { readNumber, readTimeout } from '../../../formats/cib/data-types.ts'
 import { fenceInput, type Target } from './fence-input.ts'
@@ -6,7 +7,7 @@ import type { AgentPaths } from './paths.ts'
 import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
 import { resultOf } from './results.ts'
 import { isSbdDevice, type SbdSettings } from './sbd.ts'
-import { shippedAgent } from './shipped.ts'
+import { pluginAdapter, shippedAgent } from './shipped.ts'
 
 export interface FenceAgent {
   readonly file: string
@@ -18,7 +19,14 @@ export interface FenceAgent {
 /** In bytes. A hypervisor's `list` takes about 60 for each virtual machine. */
 export const maxOutput: number = 16 * 1024 * 1024
 
-/** Runs only files whose names begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
+/** The folders of Linux-HA's plugins `external/…`. */
+export function pluginFolders({ fenceFolders }: AgentPaths): readonly string[] {
+  return fenceFolders.flatMap(folder =>
+    ['lib', 'lib64'].map(lib => path.join(folder, '..', lib, 'stonith/plugins/external')),
+  )
+}
+
+/** Runs only plugins, and files whose names begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
 export function findFenceAgent(
   given: string,
   paths: AgentPaths,
@@ -26,7 +34,12 @@ export function findFenceAgent(
 ): FenceAgent | { readonly why: string } {
   const type = isSbdDevice(given) ? 'fence_sbd' : given
   // As under Pacemaker. `PCMK_service` turns off the agents' own timeouts, which would end a slow device before `stonith-timeout`.
-  const env = { ...sbd, PATH: paths.path, LC_ALL: 'C', PCMK_service: 'pacemaker-fenced' }
+  const env = { ...paths.environment, ...sbd, PCMK_service: 'pacemaker-fenced' }
+  if (type.startsWith('external/')) {
+    const plugin = paths.find(pluginFolders(paths), type.slice('external/'.length))
+    const [file = '', ...args] = pluginAdapter
+    return 'why' in plugin ? plugin : { file, args: [...args, plugin.file], env, maxOutput }
+  }
   const found = type.startsWith('fence_')
     ? paths.find(paths.fenceFolders, type)
     : { why: `${paths.fenceFolders[0]}/${type}: fence agents are named fence_…` }

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import path from 'node:path'
+import { pluginFolders } from './fence-agent.ts'
 import type { AgentPaths } from './paths.ts'
 
 const builtIn: readonly string[] = ['ocf:muster:TicketMember', 'ocf:muster:Trial', 'stonith:fence_muster']
@@ -8,7 +9,8 @@ const unitFolders: readonly string[] = ['/etc/systemd/system', '/lib/systemd/sys
 const fenceTools = /^fence_(?:legacy|watchdog|ack_manual|virtd|tool|node|kdump_send)$/
 
 /** The full names of the agents on this machine, such as `ocf:heartbeat:IPaddr2`. None of them is run. */
-export function installedAgents({ find, ocfRoots, fenceFolders, initFolder }: AgentPaths): string[] {
+export function installedAgents(paths: AgentPaths): string[] {
+  const { find, ocfRoots, fenceFolders, initFolder } = paths
   const programsIn = (folder: string): string[] => namesIn(folder).filter(name => 'file' in find([folder], name))
   const ocf = ocfRoots
     .map(root => path.join(root, 'resource.d'))
@@ -21,6 +23,9 @@ export function installedAgents({ find, ocfRoots, fenceFolders, initFolder }: Ag
     ...builtIn,
     ...ocf,
     ...fence.map(type => `stonith:${type}`),
+    ...pluginFolders(paths)
+      .flatMap(programsIn)
+      .map(type => `stonith:external/${type}`),
     ...units.map(type => `systemd:${type}`),
     ...programsIn(initFolder).map(type => `lsb:${type}`),
   ]

@@ -25,7 +25,8 @@ export async function runOcf(operation: Operation, paths: AgentPaths, control: R
   const [file = '', ...args] = program
   const root = 'file' in found ? path.dirname(found.root) : defaultRoot
   const env = {
-    ...ocfEnvironment(operation, paths.path, existsSync(path.join(root, 'lib/heartbeat')) ? root : defaultRoot),
+    ...paths.environment,
+    ...ocfEnvironment(operation, existsSync(path.join(root, 'lib/heartbeat')) ? root : defaultRoot),
     ...(paths.tools && { HA_SBIN_DIR: paths.tools, PATH: `${paths.tools}:${paths.path}` }),
     // A link or a copy of one of Muster's agents, as pcs needs it, hides the built-in one.
     ...((builtIn !== undefined || type === 'TicketMember') && {
@@ -43,10 +44,10 @@ export async function runOcf(operation: Operation, paths: AgentPaths, control: R
   )
 }
 
-/** The environment of an OCF agent. Agents are stateless, so every call gets all parameters. */
-export function ocfEnvironment(operation: Operation, searchPath: string, root: string): Record<string, string> {
+/** The variables that describe a call to an OCF agent. Agents are stateless, so every call gets all parameters. */
+export function ocfEnvironment(operation: Operation, root: string): Record<string, string> {
   const { resource, provider, type, interval, timeout, parameters, meta } = operation
-  const env: Record<string, string> = { PATH: searchPath, LC_ALL: 'C' }
+  const env: Record<string, string> = {}
   for (const [name, value] of parameters) env[name === 'OCF_CHECK_LEVEL' ? name : `OCF_RESKEY_${name}`] = value
   const known = [...meta, ['interval', String(interval)], ['timeout', String(timeout)]] as const
   for (const [name, value] of known) env[`OCF_RESKEY_CRM_meta_${name.replaceAll('-', '_')}`] = value

@@ -3,8 +3,8 @@ import { openPipe } from './pipes.ts'
 import { agent, bench, operation } from './testing/operations.ts'
 
 test('an agent can open /dev/stdout and /dev/stderr', async ({ skip }) => {
-  const pipe = openPipe() ?? skip('koffi is not installed')
-  pipe.closeWriter()
+  const pipe = openPipe('output') ?? skip('koffi is not installed')
+  pipe.closeTheirs()
   const { executor, script } = bench()
   script(agent, 'set -e; echo out >/dev/stdout; echo ocf-exit-reason:why >/dev/stderr')
   expect(await executor.run(operation('validate-all'))).toEqual({ status: 0, code: 0, reason: 'why', output: 'out\n' })

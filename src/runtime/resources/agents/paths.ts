@@ -1,5 +1,6 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import path from 'node:path'
+import type { Environment } from './environment.ts'
 
 /** The folders in which agents are found, and the paths that are passed to them. */
 export interface AgentPaths {
@@ -18,6 +19,8 @@ export interface AgentPaths {
   readonly ownUnits: readonly string[]
   /** The PATH of every program that the executor runs. */
   readonly path: string
+  /** The variables that every agent gets. */
+  readonly environment: Environment
 }
 
 export type Found = { readonly file: string; readonly root: string } | { readonly why: string }

@@ -1,13 +1,13 @@
 import { createRequire } from 'node:module'
 import { Socket } from 'node:net'
-import type { Readable } from 'node:stream'
 
 /** A pipe(2). Node's `'pipe'` option creates a socket instead, which a child cannot open as `/dev/stderr`. */
 interface Pipe {
-  readonly reader: Readable
+  /** This process's end. */
+  readonly stream: Socket
   /** The descriptor for the child. */
-  readonly writer: number
-  readonly closeWriter: () => void
+  readonly theirs: number
+  readonly closeTheirs: () => void
 }
 
 interface Libc {
@@ -21,13 +21,14 @@ const absent: Libc = { pipe2: () => -1, close: () => undefined }
 let libc: Libc | undefined
 
 /** Returns undefined without Linux, the optional package koffi, or free descriptors. */
-export function openPipe(): Pipe | undefined {
+export function openPipe(carries: 'input' | 'output'): Pipe | undefined {
   libc ??= load()
   const { pipe2, close } = libc
   const ends = new Int32Array(2)
   if (pipe2(ends, O_CLOEXEC) !== 0) return undefined
-  const [fd = -1, writer = -1] = ends
-  return { reader: new Socket({ fd, readable: true, writable: false }), writer, closeWriter: () => close(writer) }
+  const readable = carries === 'output'
+  const [fd = -1, theirs = -1] = readable ? ends : ends.toReversed()
+  return { stream: new Socket({ fd, readable, writable: !readable }), theirs, closeTheirs: () => close(theirs) }
 }
 
 function load(): Libc {

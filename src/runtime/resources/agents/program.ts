@@ -6,6 +6,7 @@ import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { RecordFolder } from '../../host/memory-folder.ts'
 import type { ProcessWitness } from '../../host/witness.ts'
+import type { Environment } from './environment.ts'
 import type { ActionRecord, InFlight } from './in-flight.ts'
 import { kept, outcomeBehindKeeper } from './keeper.ts'
 import { applyAgentLimit } from './open-files.ts'
@@ -44,6 +45,7 @@ export interface AgentSystem {
   /** This and the following are absent in a simulation, which must not touch the real machine. */
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
+  readonly siteVariables?: () => Environment
   readonly sbdRuns?: () => boolean
   readonly sbdSettings?: () => SbdSettings
   /** The user for alert agents, if it differs from the node's. */
@@ -199,34 +201,36 @@ interface Launched {
 }
 
 function launch({ file, args, env, input, account }: Program): Launched | Outcome {
-  const [out, err] = [openPipe(), openPipe()]
+  const [out, err] = [openPipe('output'), openPipe('output')]
+  const told = input === undefined ? undefined : openPipe('input')
   try {
     if (out && err && input === undefined && !account) {
-      const child = spawnOrdinary(file, args, (file, args) => posixSpawn(file, args, env, [out.writer, err.writer]))
-      if (child) return { child, stdout: out.reader, stderr: err.reader }
+      const child = spawnOrdinary(file, args, (file, args) => posixSpawn(file, args, env, [out.theirs, err.theirs]))
+      if (child) return { child, stdout: out.stream, stderr: err.stream }
     }
-    const stdin = input === undefined ? 'ignore' : 'pipe'
+    const stdin = input === undefined ? 'ignore' : (told?.theirs ?? 'pipe')
     const child = spawnOrdinary(file, args, (file, args) =>
       spawn(file, args, {
         env,
         ...account,
         detached: true,
-        stdio: [stdin, out?.writer ?? 'pipe', err?.writer ?? 'pipe'],
+        stdio: [stdin, out?.theirs ?? 'pipe', err?.theirs ?? 'pipe'],
       }),
     )
     if (child.pid !== undefined) applyAgentLimit(child.pid)
-    const [stdout, stderr] = [out?.reader ?? child.stdout, err?.reader ?? child.stderr]
-    if (stdout && stderr) return { child, stdin: child.stdin, stdout, stderr }
+    const [stdout, stderr] = [out?.stream ?? child.stdout, err?.stream ?? child.stderr]
+    if (stdout && stderr) return { child, stdin: told?.stream ?? child.stdin, stdout, stderr }
     // No file descriptors were left for the output pipes. Node also reports that as an `error` event.
     child.on('error', () => {})
+    told?.stream.destroy()
     return { kind: 'not started', code: 'EMFILE', why: `spawn ${file} EMFILE` }
   } catch (error) {
     // For example, a parameter contains a NUL byte.
+    told?.stream.destroy()
     return notStarted(error as NodeJS.ErrnoException)
   } finally {
     // Without a child, the readers see the end at once and close.
-    out?.closeWriter()
-    err?.closeWriter()
+    for (const pipe of [told, out, err]) pipe?.closeTheirs()
   }
 }
 

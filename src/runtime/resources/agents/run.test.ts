@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
+import { realAgents } from './system.ts'
 import { agent, bench, operation } from './testing/operations.ts'
 
 const dummy = { provider: 'heartbeat', type: 'Dummy' }
@@ -50,7 +51,7 @@ describe('an agent', () => {
   })
 
   test('receives all its input in its environment', async () => {
-    const { executor, folder, script } = bench()
+    const { executor, folder, script } = bench({ system: { ...realAgents, siteVariables: () => ({}) } })
     script(agent, `env | sort > ${folder}/env; echo "$@" > ${folder}/arguments`)
     const parameters = new Map([
       ['port', '80 "and" more'],
@@ -64,6 +65,7 @@ describe('an agent', () => {
     expect(given.replaceAll(folder, 'FOLDER')).toBe(
       [
         'HA_cluster_type=corosync',
+        'HA_debug=0',
         'HA_quorum_type=corosync',
         'LC_ALL=C',
         'OCF_CHECK_LEVEL=10',

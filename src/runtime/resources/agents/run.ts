@@ -3,6 +3,7 @@ import type { RecordFolder } from '../../host/memory-folder.ts'
 import type { Witness } from '../../host/witness.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 import { agentLog } from './agent-log.ts'
+import { baseEnvironment } from './environment.ts'
 import { fenceDevices } from './fence-devices.ts'
 import type { Orphan } from './in-flight.ts'
 import { installedAgents } from './installed.ts'
@@ -72,7 +73,9 @@ export const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sb
 
 export function createExecutor(options: ExecutorOptions): Executor {
   const { system = realAgents, witness: observer } = options
+  const site = system.siteVariables?.() ?? {}
   const paths: AgentPaths = {
+    environment: baseEnvironment(site, options.path ?? systemPath),
     find: system.find,
     ocfRoots: options.ocfRoots ?? ['/usr/lib/ocf'],
     fenceFolders: options.fenceFolders ?? ['/usr/sbin'],
@@ -132,7 +135,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     const changes = !['monitor', 'meta-data'].includes(task)
     const recorded = inFlight &&
       changes && { record: (program: string) => inFlight.record(program, resource, task, timeout) }
-    const conceal = concealing(parameters)
+    const conceal = concealing([...parameters, ...Object.entries(site)])
     const witness: RunControl['witness'] =
       observer &&
       ((program, limit) => {
@@ -166,7 +169,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     runByHand: async operation => {
       const { resource, task, parameters } = operation
       const timeout = boundedTimeout(operation.timeout)
-      const conceal = concealing(parameters)
+      const conceal = concealing([...parameters, ...Object.entries(site)])
       const printed = { stdout: '', stderr: '' }
       const shown = (text: string): string => text.split('\n').map(printable).join('\n')
       const onStdout = (text: string): void => {

@@ -20,7 +20,7 @@ export async function runLsb(operation: Operation, paths: AgentPaths, control: R
   const found = findLsb(type, paths)
   if ('why' in found) return notInstalled(found.why)
   const args = [task === 'monitor' ? 'status' : task]
-  const outcome = await runProgram({ file: found.file, args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
+  const outcome = await runProgram({ file: found.file, args, env: paths.environment }, control)
   return resultOf(outcome, task, timeout, task === 'monitor' ? lsbStatus : code => (code <= 7 ? code : codes.generic))
 }
 

@@ -12,6 +12,9 @@ const member = path.join(packageFolder, 'src/install/ocf/TicketMember')
 /** The compiled `muster` command, which a copy of that script cannot find by itself. */
 export const mainProgram = path.join(packageFolder, 'dist', 'src', 'cli', 'main.js')
 
+/** The command line that makes a fence agent of a Linux-HA plugin, whose file follows it. */
+export const pluginAdapter: readonly string[] = run('fence-plugin')
+
 /** The command line of a built-in agent, or undefined for any other agent. */
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {
   if (standard === 'ocf' && provider === 'muster' && type === 'Trial') return run(trial)

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { clusterAccount } from '../../../os/accounts.ts'
 import { realClock } from '../../host/clock.ts'
+import { siteVariables } from './environment.ts'
 import { openInFlight } from './in-flight.ts'
 import { findIn } from './paths.ts'
 import { writePidFile } from './pid-file.ts'
@@ -20,6 +21,7 @@ export const realAgents: AgentSystem = {
   openInFlight,
   installedTools,
   writeTools,
+  siteVariables,
   sbdRuns,
   sbdSettings,
   alertAccount: () => (process.geteuid?.() === 0 ? clusterAccount() : undefined),

@@ -1,5 +1,6 @@
 import path from 'node:path'
-import { concealing, isWebhook } from '../../../formats/cib/secrets.ts'
+import { concealing, isSecretName, isWebhook } from '../../../formats/cib/secrets.ts'
+import { baseEnvironment } from '../agents/environment.ts'
 import { type AgentSystem, type RunControl, runProgram } from '../agents/program.ts'
 import { resultOf } from '../agents/results.ts'
 import { systemPath } from '../agents/run.ts'
@@ -31,7 +32,9 @@ export function createAlertSender(
   const withSlot = limitConcurrency(maxConcurrent)
   const closing = new AbortController()
   const pending = new Set<Promise<void>>()
-  const baseEnv = { PATH: systemPath, LC_ALL: 'C', ...(process.env.TZ !== undefined && { TZ: process.env.TZ }) }
+  // An alert agent runs as another user, so it gets no credentials that are meant for a fence agent.
+  const site = Object.entries(system.siteVariables?.() ?? {}).filter(([name]) => !isSecretName(name))
+  const baseEnv = baseEnvironment(Object.fromEntries(site), systemPath)
   let sequence = 0
 
   /** `timestamp-format` is defined as that of date(1). */

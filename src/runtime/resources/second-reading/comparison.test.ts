@@ -27,7 +27,7 @@ test.each([
   [{ ip: 'inner', stale: '1' }, ['port', 'stale']],
 ])('an agent that gets %j deviates in %j', (given, deviations) => {
   const operation = { ...action, resource: 'a', provider: 'p', type: 'T', parameters: Object.entries(given), meta: [] }
-  expect(ocfDeviations({ env: ocfEnvironment(operation, '', '') }, web, web.open, action).sort()).toEqual(deviations)
+  expect(ocfDeviations({ env: ocfEnvironment(operation, '') }, web, web.open, action).sort()).toEqual(deviations)
 })
 
 test.each([

@@ -56,7 +56,15 @@ export async function loneNode(cib: string, options: Pick<RequestsOptions, 'chec
     node: Node
   }
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
-  const paths = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], ownUnits: [], initFolder: folder, path: '' }
+  const paths = {
+    find: findIn,
+    ocfRoots: [folder],
+    fenceFolders: [folder],
+    ownUnits: [],
+    environment: {},
+    initFolder: folder,
+    path: '',
+  }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
   const [calls, results, active] = [[] as string[], new Map<string, Promise<ActionResult>>(), new Set<string>()]
 
