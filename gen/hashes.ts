@@ -223,7 +223,7 @@ export const $hashes = {
   'ticket/models/stop-time.TimedCluster': 'aafcfbfd28d6a422ef81f213c34feb195828b3791c4a60f4d8d101d5573bbc38',
   'ticket/models/ticket.Operator': '97713618f8c85a1a7133df7136d4c69acdb7be47ed73e04b228ca1f11b5bc19e',
   'ticket/properties/captures.TicketLaws': 'e5dc27ab161292068be960c5c22de29daa72719389c0ed9171ea2d035c0ed962',
-  'ticket/properties/captures.GrantsApart': '8ee1a3eb998d5cb58d2820b4941b88bf92dd723b9198fa05a63a640baae89d62',
+  'ticket/properties/captures.GrantsApart': '3b307b923cbbae344e49882de31bc6baf6910c7710fdf5fc1f8d833e91fbad77',
   'ticket/properties/convergence.TicketConverges': '1a18d44d7aaa61e5534903b865e380d7057fcac217fd7bd135847ad7d66208f1',
   'ticket/properties/convergence.TicketUse': '81999814a3442e974216a272d432d74f3da20eacca4af564fbfab24dd3de1c58',
   'ticket/site-status.SiteSurvey': '08b38b90c958ead1fd50923656deb47e828fb249573bc22907c50ae1d014ca39',

@@ -75,7 +75,7 @@ export const defaults: readonly Scenario[] = [
       await c.last.shell('systemctl restart muster')
       await c.idle()
       await prints(c, c.last, 'muster resource status', /web.*Started op[12]/)
-      await prints(c, c.last, 'muster node; echo $?', /already running.*\n1$/)
+      await prints(c, c.last, 'muster node run; echo $?', /already running.*\n1$/)
       return { fenced: [] }
     },
   },

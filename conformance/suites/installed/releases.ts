@@ -10,10 +10,10 @@ import type { Stack } from '../../lab/hosts/stack.ts'
 
 const build = `[ ! -e dist/src/cli/main.js ] || exit 0
   git -C "$1" archive "$2" | tar -x
-  ln -s "$1/node_modules" .
+  NODE_EXTRA_CA_CERTS=\${MUSTER_EXTRA_CA_CERTS:-\${NODE_EXTRA_CA_CERTS:-}} npm ci --prefer-offline --ignore-scripts --no-audit
   nice npm run build`
 
-/** The folder of an earlier commit of this repository, built with today's dependencies. MUSTER_RELEASES names a folder that keeps the builds. */
+/** The folder of an earlier commit of this repository, built with its own dependencies. MUSTER_RELEASES names a folder that keeps the builds. */
 export const builtRelease: (commit: string) => Promise<string> = memoised(async (commit: string) => {
   const folder = path.join(process.env.MUSTER_RELEASES ?? temporaryFolder(), commit)
   await runIn(folder, build, commit)

@@ -29,7 +29,7 @@ const services: Configuration = withWitness(
 async function thereAndBack(c: Cluster, before: Cluster, unchanged: () => Promise<void>): Promise<void> {
   for (const host of c.hosts) installPackage(host, packageRoot())
   // Two resource managers on one machine would each start everything.
-  await prints(c, c.first, 'timeout 60 muster node; echo $?', /EADDRINUSE.*\n1$/)
+  await prints(c, c.first, 'timeout 60 muster node run; echo $?', /EADDRINUSE.*\n1$/)
   const printed = await follow(c, blocksOf('takeover.md', 'To Muster'))
   const actions = new Set(printed.match(/\* (Start|Stop|Move|Restart|Recover|Promote|Demote|Fence) +\w+/g))
   c.expect(`only the fence device is started: ${[...actions]}`, /^\* Start +power$/.test([...actions].join()))

@@ -116,6 +116,7 @@ async function commands(folder: string): Promise<Played> {
     folder,
     `${todaysTree}
     find src/cli -name '*.test.ts' -delete; old 'src/cli/*.test.ts'
+    find src/cli -name '*.test.ts' -exec sed -i "s/^import fc from/import * as fc from/" {} +
     npx vitest run src/cli --exclude src/cli/check/models.test.ts --reporter json --outputFile report.json >/dev/null 2>&1 || true`,
   )
   const report = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as TestReport

@@ -27,7 +27,12 @@ export async function commands(fixture: Fixture): Promise<void> {
   const texts = await underTraffic(fixture, 'commands', async () => {
     await satellites(1, `move sat${id} op3`, 0, /^moved 1 satellite;/)
     expect((await crowd.parents())[id] === 3, `satellite ${id} does not have node 3 as its parent`)
-    await satellites(2, 'drain op1 --json', 0, /^\{"moved":\[\{"satellite":\d+,"from":1,"to":[23]\}.*"failed":\[\]/)
+    await satellites(
+      2,
+      'drain op1 --json',
+      0,
+      /^\{"changed":true,"moved":\[\{"satellite":\d+,"from":1,"to":[23]\}.*"failed":\[\]/,
+    )
     const drained = await loads()
     expect(drained === `0,${1.5 * third},${1.5 * third},0`, `after the drain the loads are ${drained}`)
     const metrics = (await fleet.scrape(2)).split('\n')

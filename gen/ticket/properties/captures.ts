@@ -33,8 +33,8 @@ import { type Rec, type SortedMap, type SortedSet, setOf } from '../../../src/co
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import {
-  type ConfirmSiteOff,
-  ConfirmSiteOffShape,
+  type Delegate,
+  DelegateShape,
   type DrainTicket,
   DrainTicketShape,
   type WriteTicket,
@@ -274,7 +274,7 @@ function reactOfGrantsApart(name: string): Reaction<GrantsApartWork> {
     .with('RecordedAt', () => (x, { body, at }) => onRecordedAt(x, body as RecordedAt, at))
     .with('DrainTicket', () => (x, { body, at }) => onDrainTicket(x, body as DrainTicket, at))
     .with('WriteTicket', () => (x, { body, at }) => onWriteTicket(x, body as WriteTicket, at))
-    .with('ConfirmSiteOff', () => (x, { at }) => onConfirmSiteOff(x, at))
+    .with('Delegate', () => (x, { body, at }) => onDelegate(x, body as Delegate, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -300,14 +300,16 @@ function onWriteTicket(x: GrantsApartWork, { granted, validFor }: WriteTicket, n
 /**
  * An operator has confirmed that the site with a hold is off. If it is not, its next renewal violates the property.
  */
-function onConfirmSiteOff(x: GrantsApartWork, node: NodeId): void {
+function onDelegate(x: GrantsApartWork, { command }: Delegate, node: NodeId): void {
   const { state } = x
-  state.until = x.wrote(6, keepKeys(state.until, setOf<NodeId>([node])))
+  if (x.asked(6, command === 'ToEndHold')) {
+    state.until = x.wrote(7, keepKeys(state.until, setOf<NodeId>([node])))
+  }
 }
 
 function onUnrecorded(x: GrantsApartWork, node: NodeId): void {
   const { state } = x
-  state.until = x.wrote(7, dropKeys(state.until, setOf<NodeId>([node])))
+  state.until = x.wrote(8, dropKeys(state.until, setOf<NodeId>([node])))
 }
 
 const settingsOfGrantsApart: Settings<GrantsApartConfig> = {
@@ -323,8 +325,9 @@ const sitesOfGrantsApart: readonly Site[] = [
   /* 3 */ { kind: 'when', file, line: 56, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
   /* 4 */ { kind: 'assert', file, line: 57, column: 22, text: 'forall _, end in until: end <= now' },
   /* 5 */ { kind: 'assign', file, line: 58, column: 5, text: 'until[node] := now + validFor', field: 'until' },
-  /* 6 */ { kind: 'assign', file, line: 61, column: 31, text: 'until := until & { node }', field: 'until' },
-  /* 7 */ { kind: 'assign', file, line: 62, column: 27, text: 'until := until - { node }', field: 'until' },
+  /* 6 */ { kind: 'if', file, line: 62, column: 8, text: 'command == ToEndHold' },
+  /* 7 */ { kind: 'assign', file, line: 62, column: 31, text: 'until := until & { node }', field: 'until' },
+  /* 8 */ { kind: 'assign', file, line: 64, column: 27, text: 'until := until - { node }', field: 'until' },
 ]
 
 const rulesOfGrantsApart: Rules<GrantsApartConfig, GrantsApartState> = {
@@ -351,7 +354,7 @@ export const GrantsApart: Machine<GrantsApartConfig, GrantsApartState> = {
   state: rulesOfGrantsApart.state,
   timers: [],
   receives: [],
-  hears: [RecordedAtShape, DrainTicketShape, WriteTicketShape, ConfirmSiteOffShape, UnrecordedShape],
+  hears: [RecordedAtShape, DrainTicketShape, WriteTicketShape, DelegateShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfGrantsApart,

@@ -104,7 +104,7 @@ model TicketWaits of TicketLostUpdate {
 model TicketGuardsUpdates of TicketLostUpdate {
   nodes first { Ticket { likeBoothd: false, drift: 1_000 } }
   nodes others { likeBoothd: false, drift: 1_000 }
-  expect holds, distinct 2
+  expect holds, distinct 23_727
 }
 /// The registry keeps the invariant under the same faults.
 model TicketRegistry of TicketLostUpdate {

@@ -2,7 +2,7 @@
 /// acknowledged its heartbeat, for a whole lease or until it gives the ticket up. Times are those of the capture.
 
 use totem/recording: Unrecorded
-use ticket/messages: WriteTicket, DrainTicket, ConfirmSiteOff
+use ticket/messages: WriteTicket, DrainTicket, Delegate
 
 /// The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
 signal TicketWatched(members: int, lease: duration?)
@@ -58,6 +58,8 @@ monitor GrantsApart {
     until[node] := now + validFor
   }
   /// An operator has confirmed that the site with a hold is off. If it is not, its next renewal violates the property.
-  on ConfirmSiteOff at node { until := until & { node } }
+  on Delegate(command) at node {
+    if command == ToEndHold { until := until & { node } }
+  }
   on Unrecorded at node { until := until - { node } }
 }

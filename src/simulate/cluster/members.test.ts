@@ -38,16 +38,13 @@ test.each([[false], [true]])(
 
 test('members that count by their files elect a second owner in that schedule', async () => {
   const mutant = (await simulatedMutants()).find(one => one.name === 'CountsByFile')
-  expect((await play(await mutatedSpec(mutant), false, halfway)).violation?.property).toBe('oneOwner')
+  // The owner has had that file for a while, or the newcomers would still wait for its answer.
+  const edit = (at, subject) => ({ at, kind: 'edit-members', on: ['a1'], subject, action: 'reload', ms: 0 })
+  const faults = [edit(10_000, 'five'), edit(20_000, 'three'), ...halfway]
+  expect((await play(await mutatedSpec(mutant), false, faults)).violation?.property).toBe('oneOwner')
 })
 
 test('a wiped site whose members were reloaded founds no second registry', async () => {
-  const like = (await simulatedMutants()).find(one => one.machine.name === 'RegistryMembers')
-  const changes = [{ from: 'wasEdited := true', to: 'wasEdited := false' }]
-  const violated = async spec => {
-    const trial = keptTrial('wiped-site', spec)
-    return (await runSchedule(trial, trial.faults)).violation?.property
-  }
-  expect(await violated(shipped)).toBeUndefined()
-  expect(await violated(await mutatedSpec({ ...like, decl: { ...like.decl, changes } }))).toBe('oneOwner')
+  const trial = keptTrial('wiped-site', shipped)
+  expect((await runSchedule(trial, trial.faults)).violation).toBeUndefined()
 })

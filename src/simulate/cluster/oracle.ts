@@ -1,7 +1,7 @@
 import type { FencingOver } from '../../../gen/cluster/fencer.ts'
 import type { ActivationRefused } from '../../../gen/cluster/gate.ts'
 import type { ActiveOnceState, Role } from '../../../gen/cluster/properties.ts'
-import type { Delegate, WriteTicket } from '../../../gen/ticket/messages.ts'
+import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
@@ -117,11 +117,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
     handlerFor: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
-      if (kind === 'Delegate')
-        return signal => {
-          if ((signal as Delegate).command === 'ToEndHold')
-            sendSignal(allSites, { kind: 'ConfirmSiteOff' }, world.sites.indexOf(machine.site as Site))
-        }
+      if (kind === 'Delegate') return signal => sendSignal(allSites, signal, world.sites.indexOf(machine.site as Site))
       if (kind === 'ActivationRefused')
         return signal => isDueToTrouble(world, signal as ActivationRefused) || sendToSite(machine, signal)
       if (kind === 'PlanFailed' || kind === 'PlansDiffer')
