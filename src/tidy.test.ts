@@ -248,6 +248,7 @@ describe('tidy', () => {
       'src/editor/build-vsix.ts',
       'src/project/build-deb.ts',
       'src/runtime/resources/agents/trial.ts',
+      'src/runtime/pacemaker-tools/local-client.ts',
       'src/runtime/pacemaker-tools/wrapper.ts',
       'src/runtime/resources/agents/fence-muster.ts',
       'src/runtime/resources/agents/fence-null.ts',

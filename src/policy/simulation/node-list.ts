@@ -3,19 +3,21 @@ import { healthScore } from '../../../gen/policy/constraints/health.ts'
 import type { SchedulerNode, SchedulerState } from '../../../gen/policy/state.ts'
 import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
 import { tags } from '../../../gen/tags.ts'
+import { hostAt } from '../lookup.ts'
 import { readingOf } from '../records.ts'
 import { nameList, remarks } from './outline.ts'
+import { everything, type Scope } from './scope.ts'
 
 const prefixes = { [tags.ClusterMember]: '', Remote: 'Remote', Guest: 'Guest' }
 
 /** Nodes in an unusual state get a line each. The others are listed by state, except for offline guests. */
-export function nodeList(work: SchedulerState): readonly string[] {
-  const states = nodeStates(work)
+export function nodeList(work: SchedulerState, scope: Scope = everything): readonly string[] {
+  const states = nodeStates(work).map((state, at) => (scope.hasNode(hostAt(work, at).name) ? state : undefined))
   const having = (reach: SchedulerNode['reach'], state: string) =>
     work.hosts.items.filter((host, at) => host.reach === reach && states[at] === state).map(host => host.name)
   return [
     ...work.hosts.items.flatMap(({ reach, name }, at) =>
-      states[at] === 'online' || states[at] === 'OFFLINE' ? [] : [`${prefixes[reach]}Node ${name}: ${states[at]}`],
+      [undefined, 'online', 'OFFLINE'].includes(states[at]) ? [] : [`${prefixes[reach]}Node ${name}: ${states[at]}`],
     ),
     ...nameList('Online', having(tags.ClusterMember, 'online')),
     ...nameList('OFFLINE', having(tags.ClusterMember, 'OFFLINE')),

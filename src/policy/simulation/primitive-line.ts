@@ -49,8 +49,8 @@ export const underWay: Readonly<Record<string, string>> = {
   migrate_from: 'Migrating',
 }
 
-/** `web (ocf:heartbeat:apache): Started alpha (unmanaged)`. */
-export function primitiveLine(display: Display, id: number, name: string, on: number | null): string {
+/** `web (ocf:heartbeat:apache): Started alpha (unmanaged)`. A `bare` line names no node. */
+export function primitiveLine(display: Display, id: number, name: string, on: number | null, style?: 'bare'): string {
   const { work } = display
   const resource = resourceAt(work, id)
   const entry = work.cib.resources.at(resource.entry)
@@ -58,7 +58,7 @@ export function primitiveLine(display: Display, id: number, name: string, on: nu
   const several = resource.active.size > 1
   const host = several ? null : (on ?? resource.lock)
   const task = pendingTask(display, resource)
-  const state = [resource.removed && 'ORPHANED', stateOf(work, id, task), hostName(work, host)]
+  const state = [resource.removed && 'ORPHANED', stateOf(work, id, task), !style && hostName(work, host)]
     .filter(Boolean)
     .join(' ')
   const probe = remarks(resource.role === stopped && failedProbe(display, id, host))
@@ -73,7 +73,7 @@ export function primitiveLine(display: Display, id: number, name: string, on: nu
     resource.ignoresFailures && 'failure ignored',
   )
   const line = `${name}\t(${agent}):\t ${state}${probe}${flags}`
-  if (!several) return line
+  if (!several || style) return line
   return `${line}${remarks(elementOf(display, id)?.attributes.description)} [ ${resource.active.items.map(one => hostName(work, one)).join(' ')} ]`
 }
 

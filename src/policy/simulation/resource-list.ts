@@ -24,16 +24,25 @@ import {
   primitiveLine,
   unusualOutcomes,
 } from './primitive-line.ts'
+import { everything, type Scope, shownMembers } from './scope.ts'
+
+interface Listing extends Display {
+  readonly scope: Scope
+}
 
 /** Lists the configured resources and the active orphans. */
-export function resourceList(status: Status, { pending }: { readonly pending: boolean }): readonly Item[] {
+export function resourceList(
+  status: Status,
+  { pending, scope = everything }: { readonly pending: boolean; readonly scope?: Scope },
+): readonly Item[] {
   const { work, input } = status
-  const display = { ...status, pending, unusual: unusualOutcomes(work) }
+  const display = { ...status, pending, scope, unusual: unusualOutcomes(work) }
   const written = new Set(
     childrenOf(within(input.document.configuration, 'resources'), 'primitive').map(one => one.attributes.id),
   )
   const shown = work.top.items.filter(id => {
     const { removed, connects, name, sort, members } = resourceAt(work, id)
+    if (!scope.hasResource(id) || !scope.isNear(id)) return false
     if (removed) return runs(work, id)
     // The connection to a guest node is implied, and shown as the node.
     return sort === 'Primitive' ? connects === null || written.has(name) : members.size > 0
@@ -45,7 +54,7 @@ function runs(work: SchedulerState, id: number): boolean {
   return primitivesOf(work, id).some(one => active(work, resourceAt(work, one)))
 }
 
-function itemOf(display: Display, id: number): Item {
+function itemOf(display: Listing, id: number): Item {
   const resource = resourceAt(display.work, id)
   switch (resource.sort) {
     case 'Primitive':
@@ -58,7 +67,7 @@ function itemOf(display: Display, id: number): Item {
     case 'Group':
       return {
         heading: `Resource Group: ${longName(resource)}${remarks(resource.target !== unknown_ && 'disabled', management(resource))}`,
-        items: resource.members.items.map(member => itemOf(display, member)),
+        items: shownMembers(display, display.scope, id).map(member => itemOf(display, member)),
       }
     case 'Clone':
       return cloneItem(display, id)
@@ -67,7 +76,7 @@ function itemOf(display: Display, id: number): Item {
   }
 }
 
-function cloneItem(display: Display, id: number): Item {
+function cloneItem(display: Listing, id: number): Item {
   const clone = resourceAt(display.work, id)
   const { name, promotable, unique, target, members } = clone
   const flags = remarks(
@@ -78,15 +87,17 @@ function cloneItem(display: Display, id: number): Item {
   )
   return {
     heading: `Clone Set: ${name} [${resourceAt(display.work, members.at(0) ?? id).name}]${flags}`,
-    items: unique ? members.items.map(member => itemOf(display, member)) : anonymousItems(display, id),
+    items: unique
+      ? shownMembers(display, display.scope, id).map(member => itemOf(display, member))
+      : anonymousItems(display, id),
   }
 }
 
 /** Healthy instances of an anonymous clone are listed by role, with only their nodes. */
-function anonymousItems(display: Display, id: number): readonly Item[] {
+function anonymousItems(display: Listing, id: number): readonly Item[] {
   const { work } = display
   const clone = resourceAt(work, id)
-  const present = clone.members.items
+  const present = shownMembers(display, display.scope, id)
     .filter(member => runs(work, member) || pendingTask(display, resourceAt(work, member)) !== undefined)
     .map(member => ({ member, host: healthyNodeOf(display, member) }))
   const hosts = (upper: boolean) =>
@@ -107,7 +118,7 @@ function anonymousItems(display: Display, id: number): readonly Item[] {
 }
 
 /** The node of an instance, if it runs there completely and is healthy, managed and not pending. */
-function healthyNodeOf(display: Display, instance: number): number | undefined {
+function healthyNodeOf(display: Listing, instance: number): number | undefined {
   const { work } = display
   const whole = resourceAt(work, instance)
   const parts = primitivesOf(work, instance).map(id => resourceAt(work, id))
@@ -120,12 +131,14 @@ function healthyNodeOf(display: Display, instance: number): number | undefined {
 }
 
 /** Nodes that could have an instance and have none; in an opt-in cluster, those that were probed. */
-function idleNodes(display: Display, id: number, target: number): readonly string[] {
+function idleNodes(display: Listing, id: number, target: number): readonly string[] {
   const { work } = display
   const { scores, probed, members } = resourceAt(work, id)
   const taken = new Set(primitivesOf(work, id).flatMap(one => resourceAt(work, one).active.items))
   const allowed = scores.items.flatMap((score, host) => (score === null ? [] : [host]))
-  const idle = (allowed.length > 0 ? allowed : [...probed]).filter(host => !taken.has(host))
+  const idle = (allowed.length > 0 ? allowed : [...probed]).filter(
+    host => !taken.has(host) && display.scope.hasNode(hostAt(work, host).name),
+  )
   const stateOn = (host: number) =>
     `Stopped${remarks(failedProbe(display, members.at(0) ?? id, host) ?? (target === stopped && 'disabled'))}`
   return [...grouped(idle.map(host => [stateOn(host), hostAt(work, host).name] as const))]
@@ -133,7 +146,7 @@ function idleNodes(display: Display, id: number, target: number): readonly strin
     .flatMap(([state, names]) => nameList(state, names))
 }
 
-function bundleItem(display: Display, id: number): Item {
+function bundleItem(display: Listing, id: number): Item {
   const { work, input } = display
   const bundle = resourceAt(work, id)
   const { name, replicas } = bundle

@@ -23,9 +23,11 @@ const unserved: readonly (readonly [agents: ReadonlySet<string>, why: string])[]
   [named('o2cb'), "needs ocfs2_controld, a client of Pacemaker's daemons"],
   [named('pingd'), 'needs the pingd daemon: use ocf:pacemaker:ping'],
   [named('ClusterMon'), 'needs crm_mon as a daemon, which Muster does not provide'],
-  [named('azure-events azure-events-az'), 'needs crm_simulate, which Muster does not provide'],
   [named('booth-site'), 'needs crm_ticket, which Muster does not provide'],
 ]
+
+/** These agents, or their hooks, call tools only in /usr/sbin, and would take a failed call for an attribute that is not set. */
+const needingWrappers = named('rabbitmq-server-ha SAPHana SAPHanaController')
 
 export function agentLimitations(primitive: Primitive, toolsOf: ToolsOf): readonly Limitation[] {
   const { element } = primitive
@@ -51,7 +53,12 @@ function ofOcf({ element, promotable, scored }: Primitive, toolsOf: ToolsOf): re
   const lack = tools.every(tool => tool.startsWith('/'))
     ? "which is not Muster's on this machine: run muster tools install on every node"
     : 'which Muster does not provide'
-  return [(neverPromoted ? unsafe : differs)(element, `${agent} calls ${tools.join(', ')}, ${lack}`)]
+  return [
+    (neverPromoted || needingWrappers.has(type) ? unsafe : differs)(
+      element,
+      `${agent} calls ${tools.join(', ')}, ${lack}`,
+    ),
+  ]
 }
 
 function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {

@@ -16,6 +16,8 @@ export function nodelistOf({ listing, members, satellites }: Nodes): NodelistFil
 }
 
 export interface NodeDescriber extends Listener {
+  /** The `cluster_name` of corosync.conf, or empty. */
+  readonly clusterName: () => string
   /** `keys` is absent if they stay as they are. */
   readonly reloaded: (next: LoadedConf<Nodes>, keys: readonly Authkey[] | undefined) => void
 }
@@ -32,6 +34,7 @@ export function nodeDescriber(
   const { describe, handlerFor } = describer(host, () => files, damaged)
   return {
     handlerFor,
+    clusterName: () => files.name,
     reloaded: (next, read = keys) => {
       keys = read
       files = clusterFilesOf(next, keys)

@@ -28,6 +28,7 @@ import { resourceMetrics } from '../resources/metrics.ts'
 import { joinedNodes, whyNotOneStep } from '../resources/nodelist-steps.ts'
 import { type DeliveryOptions, deliveryService } from '../resources/planning/deliveries.ts'
 import { whyNotUnlisted } from '../resources/remote/nodes.ts'
+import type { WithTools } from '../resources/resources.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
 import type { WatchdogDevice } from '../resources/watchdog/device.ts'
 import { watchdogService } from '../resources/watchdog/service.ts'
@@ -201,7 +202,8 @@ export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, d
   const lag = () => (deliveries.status?.() as Pick<LocalConditions, 'controllerLag'> | undefined)?.controllerLag
   const health = healthService(host, daemon, options.folder, lag)
   const notes = () => family?.notes() ?? []
-  const controller = resourceService(daemon, host, options, peers.members, withTools, notes, health.conditions)
+  const tools: WithTools = (...parts) => withTools(...parts, describer?.clusterName)
+  const controller = resourceService(daemon, host, options, peers.members, tools, notes, health.conditions)
   const deliveries = deliveryService(host, daemon, options)
   return [
     describer ?? {},

@@ -6,7 +6,7 @@ import { asChange } from '../resources/operator/edits.ts'
 import { exit, ToolError } from './exit.ts'
 import { failurePairs, isAboutFailures, setFailure } from './fail-counts.ts'
 import type { Parsed } from './options.ts'
-import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
+import { defineTool, findNode, type LiveCluster, lastOf, literal, type Target, type Tool } from './tool.ts'
 import { type Formatted, outputAs } from './xml-result.ts'
 
 const options = {
@@ -17,6 +17,7 @@ const options = {
   delayOnly: '-Y --update-delay',
   query: '-Q --query',
   delete: '-D --delete',
+  refresh: '-R --refresh',
   delay: '-d --delay=',
   node: '-N --node=',
   all: '-A --all',
@@ -35,7 +36,8 @@ type Flags = Parsed<keyof typeof options>['flags']
 
 export const attrdUpdater: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const command = lastOf(call, 'update', 'both', 'delayOnly', 'query', 'delete') ?? 'query'
+  const command = lastOf(call, 'update', 'both', 'delayOnly', 'query', 'delete', 'refresh') ?? 'query'
+  if (command === 'refresh') return writeAll(target.cluster())
   if (!flags.name === !flags.pattern) throw new ToolError(exit.usage, 'either --name or --pattern is required')
   if (!/^(?:|no|local|cluster)$/.test(flags.wait ?? ''))
     throw new ToolError(exit.usage, '--wait must be no, local or cluster')
@@ -74,6 +76,14 @@ export const attrdUpdater: Tool = defineTool(options, async (call, target) => {
   if (flags.wait === 'cluster') await cluster.roundTrip()
   return ''
 })
+
+/** Ends the dampening of each value that waits to be written. Nothing else needs a refresh, since the status is made from the attributes. */
+async function writeAll({ attributes, setTransient }: LiveCluster): Promise<string> {
+  for (const { node, name, dampen } of attributes().filter(one => !one.private && one.value !== one.written))
+    for (const delay of [0, dampen])
+      await setTransient({ node, name, value: undefined, private: undefined, dampen: delay })
+  return ''
+}
 
 function namesFor(target: Target, node: string, { name, pattern = '' }: Flags): readonly string[] {
   if (name) return [name]

@@ -17,6 +17,7 @@ import {
 } from './cib-operations.ts'
 import { refuseRemoval } from './crm-node.ts'
 import { exit, ToolError } from './exit.ts'
+import { withProperties } from './stack-details.ts'
 import { defineTool, type LiveCluster, lastOf, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
 import { select } from './xpath.ts'
 
@@ -137,12 +138,18 @@ function pathOf(scope = 'all'): string {
 
 /** The output keeps XML comments, because tools send it back, or send patches whose positions count comments as children. */
 function query({ scope, xpath = scope }: Selection, target: Target): string {
-  const found = select(
-    target.verbatim({ status: !xpath.startsWith('/cib/configuration') || xpath.includes('..') }),
-    xpath,
-  )
+  const root = target.verbatim({ status: !xpath.startsWith('/cib/configuration') || xpath.includes('..') })
+  const stored = select(root, xpath)
+  const found = stored.length > 0 ? stored : ownPairs(root, xpath, target)
   if (!found[0]) throw new ToolError(exit.noSuchObject, `nothing matches ${xpath}`)
   return printVerbatim(found.length === 1 ? found[0] : element('xpath-query', {}, [...found]))
+}
+
+/** A path finds a property that Pacemaker would have written only if it selects the pair itself, by its name or id. */
+function ownPairs(root: Element, xpath: string, { ownProperties }: Target): readonly Element[] {
+  const named = Object.entries(ownProperties?.() ?? {}).filter(([name]) => xpath.includes(name))
+  if (named.length === 0) return []
+  return select(withProperties(root, Object.fromEntries(named)), xpath).filter(one => one.name === 'nvpair')
 }
 
 async function patch(given: Element, target: Target, cluster: LiveCluster): Promise<Output> {

@@ -5,6 +5,7 @@ import { matchPattern } from '../../policy/patterns.ts'
 import { exit, ToolError } from './exit.ts'
 import { failurePairs, isAboutFailures, setFailure } from './fail-counts.ts'
 import type { Parsed } from './options.ts'
+import { withProperties } from './stack-details.ts'
 import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
 import { type Formatted, outputAs } from './xml-result.ts'
 
@@ -62,9 +63,9 @@ type Section = keyof typeof setKinds
 async function run(command: Command | undefined, flags: Flags, target: Target): Promise<string | Formatted> {
   const { set, id, pattern } = flags
   const section = sectionOf(flags)
-  const holder = holderOf(section, flags, target)
-  const node = holder?.attributes.uname
   const isQuery = command === undefined || command === 'query'
+  const holder = isQuery && section === 'crm_config' ? propertiesOf(flags, target) : holderOf(section, flags, target)
+  const node = holder?.attributes.uname
   // Pacemaker changes transient attributes by name or pattern, whatever the id.
   const ignoresId = section === 'status' && !isQuery && pattern !== undefined
   const found = selected(pairsIn(section, holder, flags, target), ignoresId ? { pattern } : flags)
@@ -121,6 +122,13 @@ function holderOf(section: Section, flags: Flags, target: Target): Element | und
   const node = findNode(target.configuration(), name)
   if (!node) throw new ToolError(exit.noSuchObject, `there is no node ${name}`)
   return node
+}
+
+/** A property that Pacemaker would have written is found by its name. */
+function propertiesOf({ name = '' }: Flags, { configuration, ownProperties }: Target): Element | undefined {
+  const wanted = Object.entries(ownProperties?.() ?? {}).filter(([one]) => one === name)
+  const root = wanted.length > 0 ? withProperties(configuration(), Object.fromEntries(wanted)) : configuration()
+  return within(root, 'configuration', 'crm_config')
 }
 
 type Pair = Element['attributes']

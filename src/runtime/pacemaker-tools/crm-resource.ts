@@ -8,6 +8,7 @@ import { idOf, isClone, lineageOf } from '../../policy/edits/tree.ts'
 import { deleted } from './cib-operations.ts'
 import { exit, ToolError } from './exit.ts'
 import { forceAction, forceOptions } from './force-action.ts'
+import { listOperations } from './list-operations.ts'
 import type { Parsed } from './options.ts'
 import { getValue, metaAttributesOf, requireResource, setValue } from './resource-values.ts'
 import { defineTool, findNode, lastOf, literal, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
@@ -18,6 +19,8 @@ const commands = {
   set: '-p --set-parameter=',
   delete: '-d --delete-parameter=',
   locate: '-W --locate',
+  operations: '-O --list-operations',
+  allOperations: '-o --list-all-operations',
   move: '-M --move',
   ban: '-B --ban',
   clear: '-U --clear',
@@ -66,6 +69,12 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
     throw new ToolError(exit.noSuchObject, `there is no node ${flags.node}`)
   const report = (text: string): string => ('quiet' in flags ? '' : text)
 
+  if (command === 'operations' || command === 'allOperations')
+    return listOperations(
+      target,
+      { node: node ?? '*', resource: flags.resource ?? '*' },
+      command === 'operations' ? 'active' : 'all',
+    )
   if (command === 'wait') {
     await target.cluster().ask({ do: 'resources-wait', timeout: timeoutOf(flags.timeout) })
     return ''
@@ -146,7 +155,7 @@ function checkInstance(resource: string, number: number, command: string, target
   const clone = lineage.slice(1).find(isClone)
   const name = `${resource}:${number}`
   if (!clone) throw new ToolError(exit.noSuchObject, `there is no resource ${name}`)
-  if (['get', 'set', 'delete', 'locate'].includes(command)) return
+  if (['get', 'set', 'delete', 'locate', 'operations', 'allOperations'].includes(command)) return
   if (['move', 'ban', 'clear', 'restart', 'remove'].includes(command))
     throw new ToolError(
       exit.invalidParameter,

@@ -1,7 +1,6 @@
-import { readScore } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element } from '../../formats/cib/xml.ts'
-import type { Status } from '../../policy/simulation/cluster-status.ts'
 import { codeTexts } from '../resources/agents/operation.ts'
+import type { View } from './status-view.ts'
 import { select } from './xpath.ts'
 
 export interface FailedAction {
@@ -19,13 +18,6 @@ export interface FailedAction {
   readonly at: number
 }
 
-interface FailCount {
-  readonly resource: string
-  readonly node: string
-  readonly count: number
-  readonly at: number
-}
-
 const executionStatuses: Readonly<Record<string, string>> = {
   1: 'Cancelled',
   2: 'Timed Out',
@@ -35,14 +27,14 @@ const executionStatuses: Readonly<Record<string, string>> = {
 /** Exit codes that do not make a probe a failed action. The resource list shows the last two. */
 const probeResults = [0, 7, 8, 2, 5]
 
-/** The last failure of each resource on each online node. */
-export function failedActions(status: Status): readonly FailedAction[] {
-  return onlineStates(status).flatMap(state =>
+/** The last failure of each selected resource on each selected node that is online. */
+export function failedActions(view: View): readonly FailedAction[] {
+  return onlineStates(view).flatMap(state =>
     select(state, '//lrm_resource').flatMap(({ attributes: { id: resource = '' }, children }) =>
       children.flatMap(({ attributes: a }): FailedAction[] => {
         const [code, interval, task] = [Number(a['rc-code']), Number(a.interval), a.operation ?? '']
         const isProbeResult = task === 'monitor' && interval === 0 && probeResults.includes(code)
-        if (!a.id?.endsWith('_last_failure_0') || isProbeResult) return []
+        if (!a.id?.endsWith('_last_failure_0') || isProbeResult || !view.scope.names(resource)) return []
         return [
           {
             resource,
@@ -52,7 +44,7 @@ export function failedActions(status: Status): readonly FailedAction[] {
             code,
             call: a['call-id'] ?? '0',
             result: codeTexts[code] ?? 'unknown',
-            executionStatus: a['op-status'] === '0' ? undefined : (executionStatuses[a['op-status'] ?? ''] ?? 'Error'),
+            executionStatus: a['op-status'] === '0' ? undefined : executionStatusText(Number(a['op-status'])),
             reason: a['exit-reason'] ?? '',
             at: Number(a['last-rc-change'] ?? 0),
           },
@@ -62,25 +54,12 @@ export function failedActions(status: Status): readonly FailedAction[] {
   )
 }
 
-/** The fail count of each resource on each online node, summed over its operations. */
-export function failCounts(status: Status): readonly FailCount[] {
-  return onlineStates(status).flatMap(state => {
-    const sums = new Map<string, FailCount>()
-    for (const { attributes } of select(state, '//transient_attributes//nvpair')) {
-      const [, kind, resource] = /^(fail-count|last-failure)-([^#]+)/.exec(attributes.name ?? '') ?? []
-      if (resource === undefined) continue
-      const sum = sums.get(resource) ?? { resource, node: state.attributes.uname ?? '', count: 0, at: 0 }
-      const { value = '' } = attributes
-      const more =
-        kind === 'fail-count'
-          ? { count: Math.min(sum.count + (readScore(value) ?? 0), 1_000_000) }
-          : { at: Math.max(sum.at, Number(value)) }
-      sums.set(resource, { ...sum, ...more })
-    }
-    return [...sums.values()].filter(one => one.count > 0)
-  })
+export function executionStatusText(status: number): string {
+  return status === 0 ? 'complete' : status === -1 ? 'pending' : (executionStatuses[status] ?? 'Error')
 }
 
-function onlineStates({ input }: Status): readonly Element[] {
-  return childrenOf(input.document.status, 'node_state').filter(one => one.attributes.crmd === 'online')
+function onlineStates({ input, scope }: View): readonly Element[] {
+  return childrenOf(input.document.status, 'node_state').filter(
+    ({ attributes: { crmd, uname = '' } }) => crmd === 'online' && scope.hasNode(uname),
+  )
 }

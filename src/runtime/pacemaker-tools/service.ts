@@ -22,6 +22,8 @@ import { isIdle } from '../resources/status.ts'
 import { withStatus } from '../resources/status-xml.ts'
 import { exit, ToolError } from './exit.ts'
 import { fileTarget, runTool } from './run-tool.ts'
+import { ownProperties } from './stack-details.ts'
+import { timeText } from './time-text.ts'
 import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
 
 /**
@@ -34,16 +36,28 @@ export function withTools(
   { editor, order }: Pick<Requests, 'editor' | 'order'>,
   { node, state }: RequestsOptions,
   context: ResourceContext,
+  clusterName: () => string = () => '',
 ): Handlers {
   const { cluster, system } = context
   const manual = byHand(context)
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
+  const started = seconds(system.clock)
   const trees = new WeakMap<Configuration, Element>()
 
   function configuration(): Element {
     const root = trees.get(editor.configuration()) ?? bare(editor.current())
     trees.set(editor.configuration(), root)
     return root
+  }
+
+  /** A CIB that was never changed counts as written at the start of the node, since ha_cluster_exporter needs a time. */
+  function current(root: Element): Element {
+    const last = editor.configuration().edits.history.at(0)
+    const written = {
+      'cib-last-written': timeText(last?.remark.at ?? started),
+      ...(last && { 'update-origin': nameIn(cluster(), last.origin) }),
+    }
+    return withStatus({ ...root, attributes: { ...root.attributes, ...written } }, node, state())
   }
 
   function checked(answer: Json | undefined): Json {
@@ -130,13 +144,14 @@ export function withTools(
       const target: Target = {
         now,
         configuration,
-        withStatus: () => withStatus(configuration(), node, state()),
+        withStatus: () => current(configuration()),
         verbatim: ({ status }) => {
           const root = withoutLabels(editor.current())
-          return status ? withStatus(root, node, state()) : root
+          return status ? current(root) : root
         },
         fencings: () => fenceHistoryOf(node, state()),
         cluster: () => live(client, request.instance ? 'agent' : 'tool'),
+        ownProperties: () => ownProperties(clusterName()),
         failedPlan: () => failedPlanNotes(controller()),
       }
       return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))

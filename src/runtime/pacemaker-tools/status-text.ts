@@ -1,73 +1,108 @@
+import { tags } from '../../../gen/tags.ts'
 import { plural } from '../../core/lists.ts'
-import { grouped } from '../../policy/lookup.ts'
 import type { Status } from '../../policy/simulation/cluster-status.ts'
 import { nodeList } from '../../policy/simulation/node-list.ts'
 import { type Item, remarks, section } from '../../policy/simulation/outline.ts'
 import { resourceList } from '../../policy/simulation/resource-list.ts'
 import { pacemakerVersion } from '../protocol/tool-requests.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
-import { type FailedAction, failCounts, failedActions } from './failures.ts'
+import { type FailedAction, failedActions } from './failures.ts'
 import { statusLine } from './fencing-line.ts'
+import { type ResourceHistory, shownHistories, taskOf } from './operation-history.ts'
+import { bansOf, ticketsOf } from './status-constraints.ts'
 import { instanceCounts, nodeAttributes } from './status-sections.ts'
+import type { Section, View } from './status-view.ts'
+import { timeText } from './time-text.ts'
 
 interface TextOptions {
   readonly inactive: boolean
-  readonly attributes: boolean
-  readonly failCounts: boolean
-  /** As --fence-history: 0 for none, 1 for failed and pending actions, 2 or 3 for all. */
-  readonly fencing: number
-  readonly events: readonly FencingEvent[]
+  /** Otherwise a failed fencing is hidden once a later fencing of the same target has ended. */
+  readonly supersededFencings: boolean
   readonly failedPlan: readonly string[]
-  /** Seconds since 1970. */
-  readonly now: number
 }
 
-/** The text of `crm_mon --one-shot`, of which pcs and crmsh parse parts. */
-export function statusText(status: Status, options: TextOptions): string {
-  const resources = resourceList(status, { pending: true })
-  const running = active(resources)
-  const sections: readonly (readonly [heading: string, items: readonly Item[]])[] = [
-    ['Node List', nodeList(status.work)],
-    options.inactive
-      ? ['Full List of Resources', resources]
-      : ['Active Resources', running.length > 0 ? running : ['No active resources']],
-    ['Node Attributes', options.attributes ? attributeItems(status) : []],
-    ['Migration Summary', options.failCounts ? failCountItems(status) : []],
-    ['Failed Resource Actions', failedActions(status).map(failureLine)],
-    ...fencingSections(options),
+/** The text of `crm_mon --one-shot`, of which pcs, crmsh and agents parse parts. */
+export function statusText(view: View, options: TextOptions): string {
+  const { work, scope, sections, fencings } = view
+  const history = sections.has('operations') ? 'operations' : 'failcounts'
+  const having = (wanted: (event: FencingEvent) => boolean) => () => fencings.filter(wanted).map(statusLine)
+  const isCurrent = (event: FencingEvent): boolean =>
+    options.supersededFencings ||
+    fencings.find(one => one.target === event.target && one.status !== 'pending') === event
+  const parts: readonly (readonly [Section, heading: string, items: () => readonly Item[]])[] = [
+    ['nodes', 'Node List', () => nodeList(work, scope)],
+    ['resources', options.inactive ? 'Full List of Resources' : 'Active Resources', () => resourceItems(view, options)],
+    ['attributes', 'Node Attributes', () => attributeItems(view)],
+    [history, history === 'operations' ? 'Operations' : 'Migration Summary', () => historyItems(view, history)],
+    ['failures', 'Failed Resource Actions', () => failedActions(view).map(failureLine)],
+    ['fencing-failed', 'Failed Fencing Actions', having(one => one.status === 'failed' && isCurrent(one))],
+    ['tickets', 'Tickets', () => ticketItems(view)],
+    ['bans', 'Negative Location Constraints', () => banItems(view)],
+    sections.has('fencing-succeeded')
+      ? ['fencing-succeeded', 'Fencing History', having(one => one.status !== 'failed')]
+      : ['fencing-pending', 'Pending Fencing Actions', having(one => one.status === 'pending')],
   ]
-  const shown = sections.flatMap(([heading, items]) => (items.length > 0 ? [section(heading, items)] : []))
+  // Pacemaker prints the heading of an empty history too.
+  const listed = (heading: string, items: readonly Item[], always = false): string[] =>
+    always || items.length > 0 ? [section(heading, items)] : []
   const failures = options.failedPlan.map(
     note => `${' '.repeat(14)}*** Resource management is FAILING ***\n  ${note}\n`,
   )
-  return [section('Cluster Summary', summary(status, options.now)), ...warnings(status), ...failures, ...shown].join(
-    '\n',
-  )
+  return [
+    ...listed('Cluster Summary', summary(view)),
+    ...(sections.has('maint-mode') ? [...warnings(view), ...failures] : []),
+    ...parts.flatMap(([name, heading, items]) =>
+      sections.has(name) ? listed(heading, items(), name === history) : [],
+    ),
+  ].join('\n')
 }
 
-function summary(status: Status, now: number): readonly Item[] {
-  const { work, input } = status
+const policies = {
+  Ignore: 'Ignore',
+  Freeze: 'Freeze resources',
+  [tags.StopResources]: 'Stop ALL resources',
+  DemoteAll: 'Demote promotable resources and stop all other resources',
+  FenceAll: 'Suicide',
+}
+
+function summary(view: View): readonly Item[] {
+  const { work, input, sections } = view
   const dc = input.nodes[work.cib.coordinator ?? -1]?.name
   const quorum = `partition ${work.cib.quorate ? 'with' : 'WITHOUT'} quorum`
-  const { number, disabled, blocked } = instanceCounts(status)
+  const { number, disabled, blocked } = instanceCounts(view)
   const unusual = remarks(
     disabled > 0 && `${disabled} DISABLED`,
     blocked > 0 && `${blocked} BLOCKED from further action due to failure`,
   )
   const counted = (count: number, noun: string): string => `${count} ${plural(count, noun)} configured`
-  return [
-    'Stack: corosync',
-    `Current DC: ${dc === undefined ? 'NONE' : `${dc} (version ${pacemakerVersion}-muster) - ${quorum}`}`,
-    `Last updated: ${timeText(now)}`,
-    counted(input.nodes.length, 'node'),
-    counted(number, 'resource instance') + unusual,
+  const root = input.document.root.attributes
+  const author = Object.entries({ by: 'update-user', via: 'update-client', on: 'update-origin' }).map(([word, name]) =>
+    root[name] === undefined ? '' : ` ${word} ${root[name]}`,
+  )
+  const lines: readonly (readonly [Section, string])[] = [
+    ['stack', 'Stack: corosync'],
+    ['dc', `Current DC: ${dc === undefined ? 'NONE' : `${dc} (version ${pacemakerVersion}-muster) - ${quorum}`}`],
+    ['times', `Last updated: ${timeText(view.now)}`],
+    ['times', `Last change:  ${root['cib-last-written'] ?? ''}${author.join('')}`],
+    ['counts', counted(input.nodes.length, 'node')],
+    ['counts', counted(number, 'resource instance') + unusual],
+    ['options', `STONITH of failed nodes ${work.options.fencing ? 'enabled' : 'disabled'}`],
+    ['options', `Cluster is ${work.options.symmetric ? 'symmetric' : 'asymmetric'}`],
+    ['options', `No quorum policy: ${policies[work.options.policy]}`],
   ]
+  return lines.flatMap(([name, line]) => (sections.has(name) || (name === 'dc' && dc === undefined) ? line : []))
 }
 
 function warnings({ work: { options } }: Status): readonly string[] {
   const head = `${' '.repeat(14)}*** Resource management is DISABLED ***\n  The cluster will`
   if (options.maintenance) return [`${head} not attempt to start, stop or recover services\n`]
   return options.stopAll ? [`${head} keep all resources stopped\n`] : []
+}
+
+function resourceItems(view: View, { inactive }: TextOptions): readonly Item[] {
+  const all = resourceList(view, { pending: true, scope: view.scope })
+  const shown = inactive ? all : active(all)
+  return shown.length > 0 ? shown : ['No active resources']
 }
 
 function active(items: readonly Item[]): readonly Item[] {
@@ -80,21 +115,41 @@ function active(items: readonly Item[]): readonly Item[] {
   })
 }
 
-function attributeItems(status: Status): readonly Item[] {
-  return nodeAttributes(status).map(({ attributes, children }) => ({
+function attributeItems(view: View): readonly Item[] {
+  return nodeAttributes(view).map(({ attributes, children }) => ({
     heading: `Node: ${attributes.name}`,
     items: children.map(({ attributes: a }) => `${String(a.name).padEnd(32)}\t: ${String(a.value).padEnd(10)}`),
   }))
 }
 
-function failCountItems(status: Status): readonly Item[] {
-  const lines = failCounts(status).map(({ resource, node, count, at }) => {
-    const { meta } = status.work.resources.items.find(one => one.name === resource.replace(/:\d+$/, '')) ?? {}
-    const threshold = meta?.get('migration-threshold')?.score ?? 1_000_000
-    const line = `${resource}: migration-threshold=${threshold} fail-count=${count} last-failure='${timeText(at)}'`
-    return [node, line] as const
-  })
-  return [...grouped(lines)].map(([node, items]) => ({ heading: `Node: ${node}`, items }))
+function historyItems(view: View, shown: 'operations' | 'failcounts'): readonly Item[] {
+  return shownHistories(view, view.scope, shown).map(({ node, resources }) => ({
+    heading: `Node: ${node}`,
+    items: resources.map(historyItem),
+  }))
+}
+
+function historyItem({ name, threshold, failCount, lastFailure, operations }: ResourceHistory): Item {
+  const heading = [
+    `${name}: migration-threshold=${threshold}`,
+    ...(failCount > 0 ? [`fail-count=${failCount}`] : []),
+    ...(lastFailure > 0 ? [`last-failure='${timeText(lastFailure)}'`] : []),
+  ].join(' ')
+  const items = operations.map(
+    one => `(${one.call}) ${taskOf(one)}${one.interval > 0 ? `: interval="${one.interval}ms"` : ''}`,
+  )
+  return items.length > 0 ? { heading, items } : heading
+}
+
+function ticketItems(view: View): readonly Item[] {
+  return ticketsOf(view).map(({ id, status, standby }) => `${id}: ${status}${standby ? ' [standby]' : ''}`)
+}
+
+function banItems(view: View): readonly Item[] {
+  return bansOf(view).map(
+    ({ id, resource, node, promotedOnly }) =>
+      `${id}\tprevents ${resource} from running ${promotedOnly ? 'in Promoted role ' : ''}on ${node}`,
+  )
 }
 
 function failureLine({ resource, node, task, interval, result, executionStatus, reason, at }: FailedAction): string {
@@ -106,32 +161,8 @@ function failureLine({ resource, node, task, interval, result, executionStatus, 
   return `${resource} ${action} on ${node} ${outcome} at ${timeText(at)}`
 }
 
-/** Below level 3, a failed fencing is hidden once a later fencing of the same target has ended. */
-function fencingSections({ fencing, events }: TextOptions): readonly (readonly [string, readonly Item[]])[] {
-  if (fencing === 0) return []
-  const newest = events.toReversed()
-  const isSuperseded = (event: FencingEvent, at: number): boolean =>
-    newest.slice(0, at).some(one => one.target === event.target && one.status !== 'pending')
-  const lines = (wanted: (event: FencingEvent, at: number) => boolean) => newest.filter(wanted).map(statusLine)
-  return [
-    [
-      'Failed Fencing Actions',
-      lines((one, at) => one.status === 'failed' && (fencing === 3 || !isSuperseded(one, at))),
-    ],
-    fencing === 1
-      ? ['Pending Fencing Actions', lines(one => one.status === 'pending')]
-      : ['Fencing History', lines(one => one.status !== 'failed')],
-  ]
-}
-
 /** `1m30s` */
 function intervalText(ms: number): string {
   const parts = [Math.floor(ms / 86_400_000), Math.floor(ms / 3_600_000) % 24, Math.floor(ms / 60_000) % 60]
   return [...parts, (ms % 60_000) / 1000].map((count, at) => (count > 0 ? `${count}${'dhms'[at]}` : '')).join('')
-}
-
-/** As ctime(3): `Fri Dec 25 18:22:20 2026`. */
-function timeText(seconds: number): string {
-  const [weekday, month, day = '', year, time] = new Date(seconds * 1000).toString().split(' ')
-  return [weekday, month, day.replace(/^0/, ' '), time, year].join(' ')
 }

@@ -37,6 +37,8 @@ export interface Target {
   readonly fencings: () => readonly FencingEvent[]
   /** Explains a plan that fails. It is absent for a file. */
   readonly failedPlan?: () => readonly string[]
+  /** The `ownProperties` of the cluster. It is absent for a file. */
+  readonly ownProperties?: () => Readonly<Record<string, string>>
   /** Throws for a file. */
   readonly cluster: () => LiveCluster
 }

@@ -15,6 +15,10 @@ export const toolNames = [
 ] as const
 export type ToolName = (typeof toolNames)[number]
 
+/** The tools that run in the caller's process. */
+export const localToolNames = ['crm_error', 'crm_simulate'] as const
+export type LocalToolName = (typeof localToolNames)[number]
+
 /** The release whose tools these are compared with. Agents choose their flags by it. */
 export const pacemakerVersion = '2.1.5'
 export const versionText = `Pacemaker ${pacemakerVersion} (emulated by Muster)`

@@ -1,13 +1,15 @@
 import { accessSync, constants, lstatSync, readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
 import { makeTrustedFolder, writeNewFile } from '../../../os/trust.ts'
-import { toolNames, versionText } from '../../protocol/tool-requests.ts'
+import { localToolNames, toolNames, versionText } from '../../protocol/tool-requests.ts'
 
 /** Writes a script for each of Pacemaker's tools that forwards the call to the node at `socket`. Throws if agents could not run them. */
 export function writeTools(folder: string, socket: string): void {
   const command = commandOf('client.cjs', socket)
   makeTrustedFolder(folder, 0o700)
   for (const name of toolNames) writeScript(path.join(folder, name), `exec ${command} ${name} "$@"`)
+  const local = commandOf('local-client.js', socket)
+  for (const name of localToolNames) writeScript(path.join(folder, name), `exec ${local} ${name} "$@"`)
   // Without a version of pacemakerd, ocf_local_nodename takes the host name for the node name.
   writeScript(
     path.join(folder, 'pacemakerd'),
@@ -17,7 +19,10 @@ export function writeTools(folder: string, socket: string): void {
 }
 
 /** The quoted shell command that starts a program of `pacemaker-tools`. */
-export function commandOf(program: 'client.cjs' | 'wrapper.js', ...args: readonly string[]): string {
+export function commandOf(
+  program: 'client.cjs' | 'local-client.js' | 'wrapper.js',
+  ...args: readonly string[]
+): string {
   const file = path.join(import.meta.dirname, '../../pacemaker-tools', program)
   return [process.execPath, file, ...args].map(quoted).join(' ')
 }

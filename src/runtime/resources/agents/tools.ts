@@ -7,7 +7,7 @@ import { isWrapper } from './tool-folder.ts'
 
 /** Matches the tools that Muster lacks, and tools that are called by their absolute path under /usr/sbin. */
 const tools =
-  /\bcrm_(?:ticket|simulate|failcount|standby|shadow)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin|crmadmin|stonith_admin)\b/g
+  /\bcrm_(?:ticket|failcount|standby|shadow)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin|crmadmin|stonith_admin)\b/g
 const maxBytes = 1024 * 1024
 
 /** Calls that the text of an agent does not show. Most come from hooks, which the kernel or a database starts without the agent's PATH. */
