@@ -83,7 +83,7 @@ async function refusals(c: Cluster, shell: Shell): Promise<void> {
     await shell.run('cibadmin -Q >/var/lib/pacemaker/cib/cib.xml; rm /etc/systemd/system/pacemaker.service')
     await shell.fails(session('lost'), /the running cluster would not get a change/)
   }
-  await shell.fails('crm_ticket --grant --force -t shop', /only queries/)
+  await shell.fails('crm_ticket --grant -t shop', /nothing was done/)
   await shell.fails('setpriv --reuid nobody crm_attribute -n stop-all-resources -v true', /EACCES/)
   await c.powerOff(c.last)
   await shell.fails('until crm_node -q | grep -q 0; do sleep 1; done; crm resource stop both', /no quorum/)

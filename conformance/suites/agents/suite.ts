@@ -2,6 +2,7 @@ import { labSuite } from '../services/lab-suite.ts'
 import { comparedCalls } from '../services/scenarios/agent-calls.ts'
 import type { SuiteResult } from '../suite.ts'
 import { ping, stateful } from './attributes.ts'
+import { azure } from './azure.ts'
 import { crmsh } from './crmsh.ts'
 import { failover } from './failover.ts'
 import { migrationAndReload } from './migration.ts'
@@ -15,9 +16,9 @@ import { tools } from './tools.ts'
 export function agents(): Promise<SuiteResult> {
   return labSuite({
     suite: 'agents',
-    scenarios: [...[paf, pgsql, redis].map(failover), pcs, crmsh, ping, stateful],
+    scenarios: [...[paf, pgsql, redis].map(failover), pcs, crmsh, ping, stateful, azure],
     compared: [tools(), comparedCalls(notifications), migrationAndReload()],
-    defaultScenarios: 'tool_calls,pcs',
+    defaultScenarios: 'tool_calls,pcs,azure',
     nightlyStacks: 'muster',
     labs: 3,
     hidesPacemaker: true,

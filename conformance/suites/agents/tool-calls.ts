@@ -165,6 +165,16 @@ const spare = 'id="spare" class="ocf" provider="lab" type="Witness"'
 export const operatorCalls: readonly string[] = `
 crm_mon -1 -r -f | sed -n '/nodes configured/,$p'
 crm_mon -1 -A | sed -n '/^Active/,$p'
+crm_mon -1 --include none,nodes --node op1 | grep -v -e pacemakerd -e '^$'
+crm_mon -1 --include none,nodes --node op2 | grep -v -e pacemakerd -e '^$'
+crm_mon -1 -r -I none,resources,failcounts --resource single | grep -v -e pacemakerd -e '^$'
+crm_mon -1 -r -U all -I resources --resource upper | grep -v -e pacemakerd -e '^$'
+crm_mon -1 -I none,resources,attributes,bans --node op1 | grep -v -e pacemakerd -e '^$'
+crm_mon -1 -I bogus
+crm_mon -X -I none,failcounts | grep -o '<resource_history .* fail-count="[0-9]*"'
+crm_resource --list-operations -N op1 -r lower | sed 's/ (node=.*)//'
+crm_simulate -LS | sed -n '/^Transition Summary/,/^Executing/p'
+for name in cluster-infrastructure cluster-name have-watchdog; do crm_attribute -q -n $name; done
 crm_mon --output-as=xml | grep -o '<failure .* exitcode="[0-9]*"'
 crm_attribute -l reboot -n 'fail-count-single#monitor_5000'
 crm_resource -r single -W
@@ -256,5 +266,6 @@ export function withoutStyleOf3(output: string): string {
       // Version 3.0.0 prints the id 0 beside a name.
       .replace(/ nodeid="\d+"(?= uname)/, '')
       .replaceAll('Error occurred', 'error')
+      .replace(/: Done$/gm, ': complete')
   )
 }

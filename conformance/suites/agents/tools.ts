@@ -89,9 +89,9 @@ async function readByPacemaker(c: Cluster): Promise<void> {
   c.expect(`Pacemaker has nothing left to do: ${plan.output}`, plan.ok && plan.output.endsWith('Transition Summary:'))
 }
 
-/** Optional parts of the schema that Muster leaves out, and what depends on the election of a DC. */
+/** Optional parts of the schema that Muster leaves out, times and call ids, and what depends on the election of a DC. */
 const ignored: ReadonlySet<string> = new Set([
-  ...['pacemakerd', 'stack', 'last_update', 'last_change', 'node_history', 'failures', 'fence_history', 'bans'],
+  ...['pacemakerd', 'stack', 'last_update', 'last_change', 'node_history', 'failures', 'fence_history'],
   ...['health', 'feature_set', 'current_dc', 'is_dc'],
 ])
 

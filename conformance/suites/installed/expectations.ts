@@ -44,8 +44,8 @@ export async function nginxPid(host: Host): Promise<string> {
 }
 
 /** The body of a page on port 9664 of the host's loopback; empty while nothing answers. */
-export async function get(host: Host, page: string): Promise<string> {
+export async function get(host: Host, page: string, port = 9664): Promise<string> {
   const script = 'import sys, urllib.request as web; sys.stdout.buffer.write(web.urlopen(sys.argv[1]).read())'
-  const { ok, output } = await host.run('python3', '-c', script, `http://127.0.0.1:9664${page}`)
+  const { ok, output } = await host.run('python3', '-c', script, `http://127.0.0.1:${port}${page}`)
   return ok ? output : ''
 }

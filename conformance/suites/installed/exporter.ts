@@ -29,7 +29,7 @@ function scenarioOf(samples: Map<string, string>): Scenario {
     clones: ['db'],
     async run(c) {
       c.expect(`${program} exists (Debian's prometheus-hacluster-exporter)`, existsSync(program))
-      setOptions(c.first, '--metrics 9664')
+      setOptions(c.first, '--metrics 9664 --corosync-ipc --cib /etc/muster/cib.xml')
       c.inject('broken-start-op1', 'exit 1')
       await c.up(configuration)
       await c.active('db.promoted', c.last)
@@ -38,13 +38,27 @@ function scenarioOf(samples: Map<string, string>): Scenario {
       await c.reports(c.first, 'three failures', ({ failed }) => failed.length === 3)
       await c.active('flaky', c.first)
       await c.idle()
-      if (c.stack.kind === 'pacemaker')
-        await c.first.daemon('exporter', program, '--web.listen-address', '127.0.0.1:9664')
-      await c.until('metrics are served', async () => (await get(c.first, '/metrics')).includes('pacemaker_resources'))
-      const text = await get(c.first, '/metrics')
-      c.lab.write('metrics.txt', text)
-      for (const [, name, labels = '', value = ''] of text.matchAll(/^(ha_cluster_pacemaker_\w+)(?:{(.*)})? (\S+)$/gm))
-        samples.set(`${name}{${labels.split(',').sort().join(',')}}`, String(Number(value.replace('Inf', 'Infinity'))))
+      const tools = ['--crm-mon-path', `${c.stack.tools}/crm_mon`, '--cibadmin-path', `${c.stack.tools}/cibadmin`]
+      await c.first.daemon('exporter', program, '--web.listen-address', '127.0.0.1:9665', ...tools)
+      const scrape = async (port: number): Promise<string> => {
+        const read = (): Promise<string> => get(c.first, '/metrics', port)
+        await c.until(`metrics are served at ${port}`, async () => (await read()).includes('pacemaker_resources'))
+        return read()
+      }
+      const exported = await scrape(9665)
+      const own = c.stack.kind === 'pacemaker' ? exported : await scrape(9664)
+      c.lab.write('metrics.txt', own)
+      c.lab.write('exported.txt', exported)
+      for (const collector of ['pacemaker', 'corosync'])
+        c.expect(`the ${collector} collector succeeds`, exported.includes(`scrape_success{collector="${collector}"} 1`))
+      for (const [source, text] of Object.entries({ own, exported }))
+        for (const [, name, labels = '', value = ''] of text.matchAll(
+          /^(ha_cluster_pacemaker_\w+)(?:{(.*)})? (\S+)$/gm,
+        ))
+          samples.set(
+            `${source} ${name}{${labels.split(',').sort().join(',')}}`,
+            String(Number(value.replace('Inf', 'Infinity'))),
+          )
       return { fenced: [] }
     },
   }
@@ -53,7 +67,7 @@ function scenarioOf(samples: Map<string, string>): Scenario {
 /** Which node is the DC, and the time of the last change, vary between runs. The last is newer than Debian's exporter. */
 const varying = /status="dc"|config_last_change|maintenance_mode_enabled/
 
-/** The same cluster and failures: Muster's samples against those of ha_cluster_exporter on Pacemaker. */
+/** The same cluster and failures: Muster's own samples, and those of ha_cluster_exporter on Muster, against the exporter's on Pacemaker. */
 export const exporter: Compared = compared(scenarioOf, (ours, theirs) => {
   const names = [...new Set([...ours.keys(), ...theirs.keys()])].filter(name => !varying.test(name))
   const differences = names

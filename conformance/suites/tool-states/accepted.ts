@@ -9,7 +9,10 @@ export function acceptedAs(
   lines: readonly string[],
   state: ReadonlySet<string>,
 ): string | undefined {
-  if (/--(?:ban|move|clear) -r each /.test(`${command} `) && lines.every(line => /cli-\w+-(?:each|all)\b/.test(line)))
+  if (
+    /(?:--ban|-B|--move|--clear) -r each /.test(`${command} `) &&
+    lines.every(line => /cli-\w+-(?:each|all)\b/.test(line))
+  )
     return 'a ban or move of a cloned primitive is one of its clone'
   if (peer.code === 108 && command.includes('<cluster_property_set id="cib-bootstrap-options">'))
     return "Pacemaker's daemons have already created cib-bootstrap-options"

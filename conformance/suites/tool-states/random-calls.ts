@@ -7,6 +7,8 @@ export interface Session {
   readonly name: string
   readonly resources: string
   readonly commands: readonly string[]
+  /** The commands that must succeed on both stacks, with a pattern of their output. */
+  readonly outputs?: ReadonlyMap<string, RegExp>
 }
 
 const primitive = (id: string): string => `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"/>`

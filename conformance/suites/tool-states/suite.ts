@@ -10,6 +10,7 @@ import { Side } from '../oracle/side.ts'
 import { obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { acceptedAs } from './accepted.ts'
+import { agentSession } from './agent-session.ts'
 import { ctsCli, ctsSessions } from './cts-cli.ts'
 import { randomSession, type Session } from './random-calls.ts'
 import { differing, stateOf } from './state.ts'
@@ -76,7 +77,7 @@ class Cluster {
 }
 
 /**
- * Plays the commands of `cts-cli` and random ones on both stacks. A call that exits with 0 on Muster must leave the state that
+ * Plays the calls of agents, the commands of `cts-cli` and random ones on both stacks. A call that exits with 0 on Muster must leave the state that
  * Pacemaker's leaves, and any other call must change nothing.
  */
 export async function toolStates(): Promise<SuiteResult> {
@@ -105,8 +106,9 @@ export async function toolStates(): Promise<SuiteResult> {
 function chosenSessions(): readonly Session[] {
   const { MUSTER_SEED = 1, MUSTER_ROUNDS = 25, MUSTER_SCENARIOS: named } = process.env
   if (named && /^[\d,]+$/.test(named)) return named.split(',').map(one => randomSession(Number(one)))
+  if (named === 'agents') return [agentSession()]
   const drawn = Array.from({ length: Number(MUSTER_ROUNDS) }, (_, i) => randomSession(100 * Number(MUSTER_SEED) + i))
-  return [...(named === 'random' ? [] : ctsSessions()), ...drawn]
+  return [...(named === 'random' ? [] : [agentSession(), ...ctsSessions()]), ...drawn]
 }
 
 function configurationOf({ resources }: Session): string {
@@ -137,12 +139,25 @@ async function play(session: Session, ours: Cluster, theirs: Cluster, { failures
         name: `${session.name}: ${command}`,
         lines: [`exit ${own.code}; Pacemaker: ${peer.code}`, ...lines],
       })
-    const ending = `${session.name.startsWith('cts') ? 'cts-cli' : 'random'}, ${accepted ? `accepted: ${accepted}` : endingOf(own, peer)}`
+    const wrong = wrongAnswers(session.outputs?.get(command), own, peer)
+    if (wrong.length > 0) failures.push({ name: `${session.name}: ${command}`, lines: wrong })
+    const ending = `${session.outputs ? 'agents' : session.name.startsWith('cts') ? 'cts-cli' : 'random'}, ${accepted ? `accepted: ${accepted}` : endingOf(own, peer)}`
     endings.set(ending, (endings.get(ending) ?? 0) + 1)
     if (process.env.MUSTER_VERBOSE && own.code !== peer.code)
       console.log(`${command}: ${own.code}, Pacemaker ${peer.code}: ${(own.ok ? peer : own).output.split('\n')[0]}`)
     before = differing(after[1], after[0]).some(line => line.includes('/')) ? await alignedWith(theirs, ours) : after
   }
+}
+
+/** Debian 13 has Pacemaker 3.0.0, which lacks `fencing-enabled`. */
+function wrongAnswers(pattern: RegExp | undefined, own: Exit, peer: Exit): readonly string[] {
+  const answers = {
+    Muster: own,
+    Pacemaker: { ...peer, output: peer.output.replace(/(?= stonith-enabled=("\w+"))/, ' fencing-enabled=$1') },
+  }
+  return Object.entries(answers).flatMap(([stack, { ok, code, output }]) =>
+    !pattern || (ok && pattern.test(output)) ? [] : `${stack} exits with ${code}, and prints: ${output.slice(0, 300)}`,
+  )
 }
 
 /** A line without its sign and its last value. */
