@@ -59,6 +59,8 @@ describe.runIf(process.geteuid?.() === 0 && haclient !== undefined && canRead())
     ['muster quorum status', /Quorate: +Yes/],
     ['muster resource status', /web.*Started/],
     ['crm_mon -1 -A', /Online: \[ alpha \].*web.*Started alpha.*rack/s],
+    ['crm_attribute -n cluster-name -q', /^readers\n$/],
+    ['crm_mon -X', /<last_change time=.*<node_history>/s],
     ['crm_node -n', /^alpha\n$/],
     ['crm_attribute -N alpha -l reboot -n rack -q', /^3\n$/],
     ['attrd_updater -Q -n db_password', /value="\*\*\*"/],

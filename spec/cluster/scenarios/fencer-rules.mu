@@ -140,7 +140,8 @@ scenario "a majority waits out the deadline of a lost node, which counts once" o
   expect emitted(SelfFencing) == [SelfFencing({ 3 })]
   run AwaitReset(3) at 1
   run Announced(ResetWaitDone(nextRing, 3), from: 2) at 1
-  settle for 30s
+  // A twelfth is added for a slewed clock.
+  settle for 32_500ms
   expect emitted(ResetOver) == []
   settle for 5ms
   expect emitted(ResetOver) == [ResetOver(3, done: true)]

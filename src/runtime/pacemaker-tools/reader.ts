@@ -13,6 +13,7 @@ export interface ToolState extends Pick<LiveCluster, 'self' | 'nodes' | 'quorate
   readonly attributes: readonly TransientAttribute[]
   readonly fencings: ReturnType<Target['fencings']>
   readonly failedPlan: readonly string[]
+  readonly ownProperties: Readonly<Record<string, string>>
 }
 
 /** `cib` has its status. */
@@ -27,6 +28,7 @@ export function toolStateOf(target: Target, cib: Element): ToolState {
     attributes: attributes(),
     fencings: target.fencings(),
     failedPlan: target.failedPlan?.() ?? [],
+    ownProperties: target.ownProperties?.() ?? {},
   }
 }
 
@@ -63,5 +65,11 @@ export function readerTarget(state: ToolState, now: number): Target {
     },
   }
   const file = fileTarget(state.cib, now)
-  return { ...file, fencings: () => state.fencings, failedPlan: () => state.failedPlan, cluster: () => cluster }
+  return {
+    ...file,
+    fencings: () => state.fencings,
+    failedPlan: () => state.failedPlan,
+    ownProperties: () => state.ownProperties,
+    cluster: () => cluster,
+  }
 }
