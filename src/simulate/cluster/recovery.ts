@@ -40,6 +40,8 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   const { oracle, operator, canFence, checkReplicas } = witnesses
   // `on-fail` and the gate may keep the troubled resource down until the operator has repaired it.
   if (world.setup.troubled && world.faults.size > 0) return true
+  // The operator's other commands would fail until then.
+  overrideEndlessWait(world, witnesses)
   if (!overdue && cleansUpTrouble(world, operator)) return false
   const sites = world.sites.filter(
     site =>
@@ -48,8 +50,6 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
         mustRecover(world, site) &&
         !site.machines.some(one => waitsForCib(one) && oracle.mayWait(one))),
   )
-  // The end of a maintenance would fail until then.
-  overrideEndlessWait(world, witnesses)
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   supplyLostCib(world, operator)
