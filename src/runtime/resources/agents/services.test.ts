@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { bench, operation } from './testing/operations.ts'
 
@@ -128,36 +128,55 @@ test('a service without an init script is a unit of systemd', async () => {
   expect(calls()[0]).toBe('start web.service')
 })
 
-test('systemd does not restart a service between its start and its stop', async () => {
-  const { executor, folder, script } = bench()
-  mkdirSync(`${folder}/units`)
-  script(
+/** A systemctl that reads drop-ins at a reload. While the node has a job of the type `nodeJob`, a unit that is ordered before it waits. */
+function withDropIns(nodeJob?: string) {
+  const all = bench()
+  const dropIns = `${all.folder}/units/web.service.d`
+  mkdirSync(dropIns, { recursive: true })
+  const waiting = nodeJob === 'reload' ? 'sleep 0.6' : 'while grep -q Before= loaded; do sleep 0.05; done'
+  all.script(
     'bin/systemctl',
-    `cd ${folder}; case $1 in start) echo active >state;; stop) echo inactive >state;; is-active) exec cat state;; show) exit;; esac
-    echo $1 $(cat units/web.service.d/*.conf) >>asked`,
-  )
-  for (const task of ['start', 'stop']) expect((await executor.run(operation(task, unit))).code).toBe(0)
-  expect(readFileSync(`${folder}/asked`, 'utf8').trim().split('\n')).toEqual([
-    ...['daemon-reload', 'start', 'stop'].map(verb => `${verb} [Unit] Before=muster.service [Service] Restart=no`),
-    'daemon-reload',
-  ])
-})
-
-test('a stop that waits for the stop of the node is told to ignore that order', async () => {
-  const { executor, folder, script } = bench()
-  mkdirSync(`${folder}/units`)
-  script(
-    'bin/systemctl',
-    `cd ${folder}; case $* in
-      start*) echo active >state;;
-      is-active*) cat state;;
-      show*muster.service) echo 17;;
-      stop*ignore-dependencies) echo inactive >state;;
-      stop*) until grep -q inactive state; do sleep 0.1; done;;
+    `cd ${all.folder}; case $1 in
+      daemon-reload) echo $(cat ${dropIns}/*.conf) >next; mv next loaded;;
+      list-jobs) echo '${nodeJob ? `17 muster.service ${nodeJob} running` : ''}';;
+      is-active) cat state;;
+      *) ${nodeJob ? waiting : ':'}; echo $* $(cat loaded) >>asked; if [ $1 = start ]; then echo active; else echo inactive; fi >state;;
     esac`,
   )
-  for (const task of ['start', 'stop'])
-    expect(await executor.run(operation(task, unit))).toEqual({ status: 0, code: 0 })
+  const read = (name: string): string => readFileSync(`${all.folder}/${name}`, 'utf8').trim()
+  return { ...all, dropIns, read }
+}
+
+const order = '[Unit] Before=muster.service'
+const noRestart = '[Service] Restart=no RestartForceExitStatus='
+
+test("a service starts with the cluster's settings after the operator's, and stops without them", async () => {
+  const { executor, dropIns, read } = withDropIns()
+  writeFileSync(`${dropIns}/override.conf`, 'Restart=always\n')
+  for (const task of ['start', 'stop']) expect((await executor.run(operation(task, unit))).code).toBe(0)
+  expect(read('asked')).toBe(`start web.service ${order} Restart=always ${noRestart}\nstop web.service Restart=always`)
+})
+
+test.each([
+  ['the drop-in of 0.7.0', true],
+  ['a drop-in that was removed without a reload', false],
+])('%s does not hold back a stop while the node stops', async (_, hasFile) => {
+  const { executor, folder, dropIns, read } = withDropIns('stop')
+  const text = '[Unit]\nBefore=muster.service\n[Service]\nRestart=no\n'
+  writeFileSync(`${folder}/loaded`, text)
+  if (hasFile) writeFileSync(`${dropIns}/50-muster.conf`, text)
+  expect(await executor.run(operation('stop', unit))).toEqual({ status: 0, code: 0 })
+  expect(read('asked')).toBe('stop web.service')
+})
+
+test.each([
+  ['stop', noRestart],
+  ['restart', noRestart],
+  ['reload', `${order} ${noRestart}`],
+])('during a %s of the node, a service starts with %s, and then has all its settings', async (job, settings) => {
+  const { executor, read } = withDropIns(job)
+  expect(await executor.run(operation('start', unit))).toEqual({ status: 0, code: 0 })
+  expect([read('asked'), read('loaded')]).toEqual([`start web.service ${settings}`, `${order} ${noRestart}`])
 })
 
 test.each([

@@ -1,5 +1,4 @@
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
+import { type DropIn, dropInsOf, removeDropIns, writeDropIns } from './drop-ins.ts'
 import { type ActionResult, codes, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
@@ -10,9 +9,8 @@ import { whyNoUnit } from './unit-names.ts'
 const noSuchUnit = 5
 
 /**
- * Recovery is the cluster's decision: a unit that systemd restarts hides its failures, and may come back after the cluster has
- * started it elsewhere. The order of stops at a reboot is the cluster's too. So a unit has an override from before its start until it
- * has stopped.
+ * Recovery is the cluster's decision, and so is the order of stops at a reboot. So a unit has drop-ins from before its start until just
+ * before its stop. With them, the stop would wait for a node that systemd is stopping, which waits for the stop.
  */
 export async function runSystemd(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const { type, task, timeout } = operation
@@ -20,15 +18,19 @@ export async function runSystemd(operation: Operation, paths: AgentPaths, contro
   // A unit that cannot exist is stopped. A failed stop would get the node fenced.
   if (invalid !== undefined) return task === 'stop' ? { status: statuses.done, code: codes.ok } : notInstalled(invalid)
   if (task === 'validate-all') return validated(type, paths, control)
-  const override = overrideOf(type, control.system.unitFolder)
-  const reload = () => persisting(['daemon-reload'], paths, control)
-  if (override && task === 'start' && written(override, type, paths, control)) {
-    const outcome = await reload()
-    if (outcome.kind !== 'exited') return resultOf(outcome, task, timeout, () => codes.generic)
-  }
-  const ended = await runUnit(operation, paths, control, override !== undefined && existsSync(override))
-  if (override && task === 'stop' && ended.code === codes.ok && removed(override)) await reload()
-  return ended
+  const dropIns = dropInsOf(type, paths.ownUnits, control.system.unitFolder)
+  if (dropIns === undefined || (task !== 'start' && task !== 'stop')) return runUnit(operation, paths, control)
+  const change = task === 'start' ? writeDropIns : removeDropIns
+  change(Object.values(dropIns), control)
+  // Even if no file has changed: an earlier incarnation may have ended between the change and the reload.
+  const outcome = await reload(paths, control)
+  if (outcome.kind !== 'exited') return resultOf(outcome, task, timeout, () => codes.generic)
+  const action = runUnit(operation, paths, control)
+  return task === 'start' ? unblocked(action, dropIns.order, paths, control) : action
+}
+
+function reload(paths: AgentPaths, control: RunControl): Promise<Outcome> {
+  return persisting(['daemon-reload'], paths, control)
 }
 
 function systemctl(args: readonly string[], paths: AgentPaths, control: RunControl): Promise<Outcome> {
@@ -61,55 +63,17 @@ async function persisting(args: readonly string[], paths: AgentPaths, control: R
   }
 }
 
-function isService(unit: string): boolean {
-  return !/\.(?:socket|(?:auto)?mount|timer|path|target|swap|slice|scope|device)$/.test(unit)
-}
-
-/** The path of the unit's override. Undefined on machines that do not run systemd. */
-function overrideOf(unit: string, unitFolder: string | undefined): string | undefined {
-  if (unitFolder === undefined || !existsSync(unitFolder)) return undefined
-  return path.join(
-    unitFolder,
-    isService(unit) ? `${unit.replace(/\.service$/, '')}.service.d` : `${unit}.d`,
-    '50-muster.conf',
-  )
-}
-
-/** A node that is not root may be allowed to start units, but not to override them. */
-function written(override: string, unit: string, { ownUnits }: AgentPaths, { warn }: RunControl): boolean {
-  try {
-    mkdirSync(path.dirname(override), { recursive: true })
-    const text = `[Unit]\nBefore=${ownUnits.join(' ')}\n${isService(unit) ? '[Service]\nRestart=no\n' : ''}`
-    writeFileSync(override, text, { mode: 0o644 })
-    return true
-  } catch (error) {
-    warn?.(`cannot turn off restarts by systemd, or order the unit's stop: ${(error as Error).message}`)
-    return false
-  }
-}
-
-/** A failure is not an error: a leftover override must not fail the stop and get the node fenced. */
-function removed(override: string): boolean {
-  try {
-    rmSync(override)
-    return true
-  } catch {
-    return false
-  }
-}
-
 /** After a start or stop, polls `is-active` until the state is stable, since the unit may fail right after a successful command. */
 async function runUnit(
   { type, task, timeout }: Operation,
   paths: AgentPaths,
   control: RunControl,
-  isOrdered: boolean,
 ): Promise<ActionResult> {
   const call = (verb: string) => persisting([verb, type], paths, control)
   const ended = (outcome: Outcome) => resultOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 
   if (task === 'start' || task === 'stop') {
-    const outcome = await (isOrdered ? unblocking(call(task), [task, type], paths, control) : call(task))
+    const outcome = await call(task)
     if (outcome.kind === 'exited' && outcome.code === noSuchUnit)
       return task === 'stop'
         ? { status: statuses.done, code: codes.ok }
@@ -130,24 +94,34 @@ async function runUnit(
 }
 
 /**
- * While systemd stops the node, `Before=` makes the unit's job wait for the node, which waits for that job. Such a job is told to ignore
- * the order. Any other keeps systemd's order among the units that depend on each other.
+ * systemd runs a stop before any start that is ordered against it. So while it stops the node, a start waits for the node, which waits
+ * for that start. The unit then loses its order with the node until it has started, and keeps its order with all other units.
  */
-async function unblocking(
-  job: Promise<Outcome>,
-  args: readonly string[],
+async function unblocked(
+  start: Promise<ActionResult>,
+  order: DropIn,
   paths: AgentPaths,
   control: RunControl,
-): Promise<Outcome> {
+): Promise<ActionResult> {
   const over = new AbortController()
-  void job.then(() => over.abort())
+  const end = (): void => over.abort()
+  void start.then(end, end)
   for (let ms = 250; ; ms = Math.min(2_000, ms * 2)) {
     await pause(ms, { ...control, signal: over.signal })
-    if (over.signal.aborted) return job
-    const own = await systemctl(['show', '--value', '--property=Job', ...paths.ownUnits], paths, control)
-    if (own.kind !== 'exited' || !/^\d+/m.test(own.output) || over.signal.aborted) continue
-    await systemctl([...args, '--no-block', '--job-mode=ignore-dependencies'], paths, control)
+    if (over.signal.aborted) return start
+    if ((await isNodeStopping(paths, control)) && !over.signal.aborted) break
   }
+  removeDropIns([order], control)
+  await reload(paths, control)
+  const result = await start
+  writeDropIns([order], control)
+  await reload(paths, control)
+  return result
+}
+
+async function isNodeStopping(paths: AgentPaths, control: RunControl): Promise<boolean> {
+  const jobs = await systemctl(['list-jobs', '--full', '--no-legend', ...paths.ownUnits], paths, control)
+  return jobs.kind === 'exited' && /^ *\d+ +\S+ +(?:stop|restart) /m.test(jobs.output)
 }
 
 const unknown = { status: statuses.error, code: codes.generic }
