@@ -246,7 +246,7 @@ describe('tidy', () => {
       'conformance/lab/checker-thread.ts',
       'conformance/suites/listeners/load.ts',
       'src/editor/build-vsix.ts',
-      'src/project/build-deb.ts',
+      'src/project/build-package.ts',
       'src/runtime/resources/agents/trial.ts',
       'src/runtime/pacemaker-tools/wrapper.ts',
       'src/runtime/resources/agents/fence-muster.ts',

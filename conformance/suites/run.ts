@@ -49,6 +49,7 @@ import { quorumLogs, quorumTable, vqsim } from './quorum/suites.ts'
 import { quorumLive } from './quorum-live/suite.ts'
 import { quorumOptions } from './quorum-options/suite.ts'
 import { resourcesLive, resourcesOnSatellites } from './resources/suite.ts'
+import { rpm } from './rpm/suite.ts'
 import { runtime } from './runtime/suite.ts'
 import { satelliteResources } from './satellite-resources/suite.ts'
 import { satellitesLive } from './satellites/suite.ts'
@@ -143,6 +144,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   agents,
   installed,
   guests,
+  rpm,
   soak,
   cts,
   'corosync-ipc': corosyncIpc,
@@ -176,6 +178,7 @@ const daemons = [
   'agents',
   'installed',
   'guests',
+  'rpm',
   'soak',
   'cts',
   'corosync-ipc',
@@ -188,7 +191,7 @@ const daemons = [
 /** These suites need a machine image or take long, and run only when they are named. */
 const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
-  ...['resources-on-satellites', 'views', 'cts'],
+  ...['resources-on-satellites', 'views', 'cts', 'rpm'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
   ...[
     'verdicts-mutants',

@@ -6,6 +6,7 @@ import { buildDeb } from '../../../src/project/deb.ts'
 import { packageRoot } from '../../../src/spec-loader/project.ts'
 import { command, type Exit } from '../command.ts'
 import { missingForNamespaces } from '../namespaces.ts'
+import { forTests } from '../packages.ts'
 
 const scripts = path.join(packageRoot(), 'conformance/lab/guests')
 export const imageFolder = process.env.GUESTS_DIR ?? '/var/tmp/muster-guests'
@@ -14,12 +15,23 @@ const patienceMs = 240_000
 /** Why this machine cannot run guests, if it cannot. */
 export function obstacleToGuests(): string | undefined {
   if (process.arch !== 'x64') return 'user-mode Linux needs x86-64'
-  return missingForNamespaces('mmdebstrap', 'mke2fs', 'nft', 'socat', 'ssh', 'pgrep', 'unshare', 'setpriv')
+  return missingForNamespaces(
+    'mmdebstrap',
+    'mke2fs',
+    'nft',
+    'socat',
+    'ssh',
+    'pgrep',
+    'unshare',
+    'setpriv',
+    'dpkg-shlibdeps',
+    'rpmbuild',
+  )
 }
 
 /** Builds the guests' image, with the Debian package of this checkout. No guest may be running. */
 export async function buildImage(): Promise<Exit> {
-  return command([path.join(scripts, 'image'), buildDeb(path.join(packageRoot(), 'dist'))], 3600)
+  return command([path.join(scripts, 'image'), buildDeb(forTests(path.join(packageRoot(), 'dist')))], 3600)
 }
 
 /** Guests g1 to gN, each with Debian's kernel and systemd. The script `guests` beside this file does the work. */

@@ -1,6 +1,7 @@
 import { buildDeb } from '../../../src/project/deb.ts'
 import { packageVersion } from '../../../src/spec-loader/project.ts'
 import type { Guests } from '../../lab/guests/lab.ts'
+import { forTests } from '../../lab/packages.ts'
 import { address, cib, configure, corosyncConf, expectFenced, installDropIn, power, type Scenario } from './scenario.ts'
 
 const hasAddress = 'ip -o address show eth0'
@@ -25,7 +26,7 @@ async function run(lab: Guests): Promise<undefined> {
   await lab.on(1, '/usr/sbin/crm_attribute --name kept --update yes')
 
   const next = `${packageVersion()}+1`
-  const file = buildDeb(lab.folder, next)
+  const file = buildDeb(forTests(lab.folder, next))
   for (const [guest, other] of [
     [1, 2],
     [2, 1],

@@ -1,4 +1,4 @@
-/* The copyright file and the changelog of the Debian package, as Debian's policy asks for them. */
+/* The copyright file of both packages, and the changelog of the Debian package, as Debian's policy asks for them. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 
@@ -42,7 +42,7 @@ THIS SOFTWARE.`
 const terms: Readonly<Record<string, string>> = {
   MIT: mit,
   ISC: isc,
-  'CC0-1.0': 'See /usr/share/common-licenses/CC0-1.0.',
+  'CC0-1.0': 'See https://creativecommons.org/publicdomain/zero/1.0/, or on Debian /usr/share/common-licenses/CC0-1.0.',
 }
 
 /** `modules` are the folders of the bundled modules, which are installed below `home`. Throws if the terms of one are unknown. */
@@ -63,7 +63,7 @@ export function copyrightText(home: string, modules: readonly string[]): string 
   })
   const declared = [...new Set(entries.flatMap(one => one.license ?? []))]
   const paragraphs = [
-    'Muster is copyright its authors, and is licensed under the Apache License 2.0.\nSee /usr/share/common-licenses/Apache-2.0.',
+    `Muster is copyright its authors, and is licensed under the Apache License 2.0.\nSee ${home}/LICENSE, or on Debian /usr/share/common-licenses/Apache-2.0.`,
     `The licences of Node.js and of its parts are in ${home}/LICENSE-nodejs.`,
     `These modules are in ${home}/node_modules:`,
     entries.map(one => one.text).join('\n'),

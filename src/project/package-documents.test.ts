@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { changelogText, copyrightText } from './deb-documents.ts'
+import { changelogText, copyrightText } from './package-documents.ts'
 
 const root = mkdtempSync(path.join(tmpdir(), 'muster-licences-'))
 afterAll(() => rmSync(root, { recursive: true }))
