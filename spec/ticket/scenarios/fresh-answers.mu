@@ -103,10 +103,10 @@ scenario "a restarted member with a promise is not settled until it has heard wh
   crash 3
   restart 3
   settle for 1s
-  expect 3.stated is Some(own) and not own.settled
+  expect if 3.stated is Some(own) then not own.settled else false
   heal
   settle for 10s
-  expect 3.stated is Some(own) and own.settled
+  expect if 3.stated is Some(own) then own.settled else false
 }
 
 scenario "after a step of its clock the owner renews at once" on ThreeMembers {

@@ -1,6 +1,6 @@
 /// Holds and long stops, with members that lose their state.
 
-use ticket/messages: ConfirmSiteOff, ConsentAnswered, GrantTicket, HoldEnded, ShutDown, MayExit, StopNeed
+use ticket/messages: ConfirmSiteOff, ShutDown, MayExit, StopNeed
 use ticket/models/stop-time: ChangeNeed, ForgetfulVoter, quickStop, unmanagedStop
 
 scenario "a hold lasts until an operator confirms that the site is off" on ForgetfulVoter {
