@@ -47,6 +47,10 @@ export const power = primitive(
   [],
 )
 
+export function prefer(resource: string, score = 1000): string {
+  return `<rsc_location id="${resource}-g1" rsc="${resource}" node="g1" score="${score}"/>`
+}
+
 export function cib(resources: readonly string[], constraints: readonly string[] = [], options: Values = {}): string {
   return `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.7"><configuration>
 <crm_config>${pairs('cib-bootstrap-options', options, 'cluster_property_set')}</crm_config><nodes/>

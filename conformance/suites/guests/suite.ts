@@ -10,17 +10,21 @@ import { firstCluster } from './first-cluster.ts'
 import { gfs2 } from './gfs2.ts'
 import { loadScenarios } from './load.ts'
 import { recording } from './recording.ts'
+import { rpmPackage } from './rpm-package.ts'
 import { satellite } from './satellite.ts'
 import { sbdScenarios } from './sbd.ts'
 import type { Scenario } from './scenario.ts'
 import { systemdScenarios } from './systemd.ts'
 import { takeover } from './takeover.ts'
+import { unitOrderScenarios } from './unit-order.ts'
 
 const suite = 'guests'
 const scenarios: readonly Scenario[] = [
   ...systemdScenarios,
+  ...unitOrderScenarios,
   ...loadScenarios,
   ...packageScenarios,
+  rpmPackage,
   firstCluster,
   recording,
   satellite,
@@ -31,7 +35,7 @@ const scenarios: readonly Scenario[] = [
 ]
 
 /**
- * The Debian package on machines with their own kernel and systemd. `MUSTER_SCENARIOS` selects scenarios. `MUSTER_IMAGE=keep` uses
+ * The packages on machines with their own kernel and systemd. `MUSTER_SCENARIOS` selects scenarios. `MUSTER_IMAGE=keep` uses
  * the image of the last run, and `MUSTER_KEEP` keeps the logs of scenarios that pass.
  */
 export async function guests(): Promise<SuiteResult> {

@@ -1,22 +1,12 @@
 import type { Guests } from '../../lab/guests/lab.ts'
-import { cib, configure, expectFenced, journalOf, power, primitive, type Scenario } from './scenario.ts'
+import { cib, configure, expectFenced, journalOf, power, prefer, primitive, type Scenario } from './scenario.ts'
 
-/** Each logs its stop. The second takes its time, and needs the first until then. */
-const units = { first: '', second: 'ExecStop=sleep 5' }
-const site = `<group id="site">${primitive('first', 'systemd:first')}${primitive('second', 'systemd:second')}</group>`
 const cheap = primitive('cheap', 'ocf:lab:Cheap')
-const prefer = (resource: string): string =>
-  `<rsc_location id="${resource}-g1" rsc="${resource}" node="g1" score="1000"/>`
 
 async function unit(lab: Guests): Promise<undefined> {
-  for (const [name, more] of Object.entries(units))
-    await lab.write(
-      `/etc/systemd/system/${name}.service`,
-      `[Service]\nExecStart=sleep infinity\n${more}\nExecStopPost=sh -c 'echo ${name} >>/var/log/stops'\n`,
-    )
   const broken = primitive('broken', 'ocf:lab:Broken', {}, [])
   await lab.each('f=/usr/lib/ocf/resource.d/lab/Broken; echo "#!/missing" >$f; chmod +x $f')
-  await configure(lab, cib([power, site, cheap, broken], [prefer('site'), prefer('cheap')]))
+  await configure(lab, cib([power, cheap, broken], [prefer('cheap')]))
   await lab.on(1, 'systemctl start muster')
   await lab.prints(
     1,
@@ -24,23 +14,9 @@ async function unit(lab: Guests): Promise<undefined> {
     /muster\[\d+\]: node 1: not quorate: 1 of 2 votes, quorum 1; wait_for_all waits for g2$/m,
   )
   await lab.on(2, 'systemctl start muster')
-  await lab.prints(1, 'systemctl is-active second', /^active/)
   await lab.prints(1, journalOf(), /monitor of broken failed with 5 \(not installed\)/)
   await privileges(lab)
   await survivesOomKill(lab)
-
-  for (const stop of [
-    'systemctl stop muster',
-    'systemctl start reboot.target --no-block --job-mode=replace-irreversibly',
-  ]) {
-    await lab.on(1, `rm -f /var/log/stops; ${stop}`)
-    await lab.prints(2, 'systemctl is-active second', /^active/)
-    if (stop.includes('stop muster')) await lab.on(1, 'systemctl start muster')
-    await lab.prints(1, 'systemctl is-active second && ! systemctl list-jobs | grep reboot && echo back', /^back$/m)
-    const stops = await lab.on(1, 'cat /var/log/stops')
-    lab.expect(`after ${stop}, the units stop in the cluster's order: ${stops}`, stops === 'second\nfirst')
-  }
-  lab.expect('g1 has rebooted', (await lab.on(1, 'journalctl -q --list-boots | wc -l')) === '2')
   expectFenced(lab)
   await severities(lab)
 }
