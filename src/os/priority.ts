@@ -1,6 +1,6 @@
 // A daemon's privileges with the kernel's scheduler and OOM killer. The programs that it starts get none of them.
 
-import { existsSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs'
+import { access, existsSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs'
 import { setPriority } from 'node:os'
 import { lastError, libcFunction } from './libc.ts'
 
@@ -63,6 +63,8 @@ export function execErrorOf(exitCode: number, stderr: string): 'ENOENT' | 'EACCE
 }
 
 function threads(): number[] {
+  // The first asynchronous call starts the threads of libuv, which write the state to disk.
+  access('/', () => undefined)
   return readdirSync('/proc/self/task').map(Number)
 }
 
