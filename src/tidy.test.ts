@@ -251,7 +251,7 @@ describe('tidy', () => {
       'src/runtime/pacemaker-tools/local-client.ts',
       'src/runtime/pacemaker-tools/wrapper.ts',
       'src/runtime/resources/agents/fence-muster.ts',
-      'src/runtime/resources/agents/fence-null.ts',
+      'src/runtime/resources/agents/fence-null|fence-plugin.ts',
       'src/runtime/resources/planning/thread.ts',
       'src/api/runtime.ts',
       'src/client/index.ts',
