@@ -480,6 +480,8 @@ export interface NoNeedlessDisruptionState {
   readonly calls: SortedMap<NodeId, SortedMap<NodeId, boolean>>
   /** The nodes whose latest request is for unfencing. */
   readonly unfencing: SortedSet<NodeId>
+  /** Those whose latest request is for `off`, which a reboot does not answer. */
+  readonly dueOff: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -498,6 +500,7 @@ function fresh(): NoNeedlessDisruptionState {
     rebooted: emptySet<NodeId>(),
     calls: emptyMap<NodeId, SortedMap<NodeId, boolean>>(),
     unfencing: emptySet<NodeId>(),
+    dueOff: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -513,6 +516,7 @@ function copy(state: NoNeedlessDisruptionState): Open<NoNeedlessDisruptionState>
     rebooted: state.rebooted,
     calls: state.calls,
     unfencing: state.unfencing,
+    dueOff: state.dueOff,
     armed: state.armed,
   }
 }
@@ -571,7 +575,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
       put(
         state.calls,
         node,
-        mapValues(valueAt(state.calls, node, '220:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+        mapValues(valueAt(state.calls, node, '222:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
       ),
     )
   }
@@ -628,7 +632,7 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '248:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '250:13').rightlyFenced, state.rebooted))
 }
 
 /** Without a schedule, there is nothing to compare the steps with. */
@@ -650,7 +654,7 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(19, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '261:57').needless, action))
+      x.assert(19, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '263:57').needless, action))
     } else {}
   } else {}
 }
@@ -688,22 +692,28 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
       ? union(state.unfencing, setOf<NodeId>([target]))
       : without(state.unfencing, setOf<NodeId>([target])),
   )
+  state.dueOff = x.wrote(
+    24,
+    request.action === 'off'
+      ? union(state.dueOff, setOf<NodeId>([target]))
+      : without(state.dueOff, setOf<NodeId>([target])),
+  )
 }
 
 /** An attempt begins with this query. */
 function onQueryTopology(x: NoNeedlessDisruptionWork, { node: target }: QueryTopology, node: NodeId): void {
   const { state } = x
-  if (!x.asked(24, !has(state.unfencing, target))) return x.refuse(24) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '283:49').rightlyFenced, target)
-  x.assert(25, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
-  x.assert(26, 'fencedOnce', rightly || !has(state.rebooted, target))
+  if (!x.asked(25, !has(state.unfencing, target))) return x.refuse(25) // unfencing disturbs nothing
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '286:49').rightlyFenced, target)
+  x.assert(26, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
+  x.assert(27, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
 function onCallFenceAgent(x: NoNeedlessDisruptionWork, { node: target, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
-  if (x.asked(27, action === 'reboot')) {
+  if (x.asked(28, action === 'reboot')) {
     state.calls = x.wrote(
-      28,
+      29,
       put(
         state.calls,
         node,
@@ -719,16 +729,16 @@ function onFenceAgentResult(
   node: NodeId,
 ): void {
   const { state } = x
-  if (!x.asked(29, get(state.calls, node) !== null)) return x.refuse(29) // the call was no reboot
+  if (!x.asked(30, get(state.calls, node) !== null)) return x.refuse(30) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
-    if (!x.asked(30, has(targets, target))) return x.refuse(30) // the call was no reboot
-    if (x.asked(31, done2 && valueAt(targets, target, '292:17'))) {
-      state.suspects = x.wrote(32, without(state.suspects, setOf<NodeId>([target])))
-      state.rebooted = x.wrote(33, union(state.rebooted, setOf<NodeId>([target])))
+    if (!x.asked(31, has(targets, target))) return x.refuse(31) // the call was no reboot
+    if (x.asked(32, done2 && valueAt(targets, target, '295:17') && !has(state.dueOff, target))) {
+      state.suspects = x.wrote(33, without(state.suspects, setOf<NodeId>([target])))
+      state.rebooted = x.wrote(34, union(state.rebooted, setOf<NodeId>([target])))
     }
     state.calls = x.wrote(
-      34,
+      35,
       size(targets) === 1
         ? dropKeys(state.calls, setOf<NodeId>([node]))
         : merge(
@@ -752,41 +762,42 @@ const settings: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 265, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 214, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 216, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'if', file, line: 219, column: 8, text: 'node in calls' },
-  /* 5 */ { kind: 'assign', file, line: 220, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
-  /* 6 */ { kind: 'if', file, line: 222, column: 8, text: 'joined != {}' },
-  /* 7 */ { kind: 'assign', file, line: 223, column: 5, text: 'peers[node] := members', field: 'peers' },
-  /* 8 */ { kind: 'assign', file, line: 224, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 225, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 10 */ { kind: 'assign', file, line: 229, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 11 */ { kind: 'assign', file, line: 230, column: 5, text: 'peers := peers - { node }', field: 'peers' },
-  /* 12 */ { kind: 'assign', file, line: 231, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 13 */ { kind: 'assign', file, line: 232, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 14 */ { kind: 'assign', file, line: 244, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 15 */ { kind: 'assign', file, line: 252, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 16 */ { kind: 'when', file, line: 256, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 17 */ { kind: 'when', file, line: 256, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 18 */ { kind: 'when', file, line: 257, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 19 */ { kind: 'assert', file, line: 261, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 20 */ { kind: 'assign', file, line: 270, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 21 */ { kind: 'assign', file, line: 273, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 22 */ { kind: 'assign', file, line: 274, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 23 */ { kind: 'assign', file, line: 278, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 24 */ { kind: 'when', file, line: 282, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 25 */ { kind: 'assert', file, line: 284, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 26 */ { kind: 'assert', file, line: 285, column: 24, text: 'rightly or target not in rebooted' },
-  /* 27 */ { kind: 'if', file, line: 288, column: 8, text: 'action == "reboot"' },
-  /* 28 */ { kind: 'assign', file, line: 288, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 29 */ { kind: 'when', file, line: 291, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 30 */ { kind: 'when', file, line: 291, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 31 */ { kind: 'if', file, line: 292, column: 8, text: 'done and targets[target]' },
-  /* 32 */ { kind: 'assign', file, line: 293, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 33 */ { kind: 'assign', file, line: 294, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 34 */ { kind: 'assign', file, line: 296, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 267, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 268, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 216, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 218, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 221, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 222, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'if', file, line: 224, column: 8, text: 'joined != {}' },
+  /* 7 */ { kind: 'assign', file, line: 225, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 8 */ { kind: 'assign', file, line: 226, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 227, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 10 */ { kind: 'assign', file, line: 231, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 232, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 12 */ { kind: 'assign', file, line: 233, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 13 */ { kind: 'assign', file, line: 234, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 14 */ { kind: 'assign', file, line: 246, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 15 */ { kind: 'assign', file, line: 254, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 16 */ { kind: 'when', file, line: 258, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 17 */ { kind: 'when', file, line: 258, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 18 */ { kind: 'when', file, line: 259, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 19 */ { kind: 'assert', file, line: 263, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 20 */ { kind: 'assign', file, line: 272, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 21 */ { kind: 'assign', file, line: 275, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 22 */ { kind: 'assign', file, line: 276, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 23 */ { kind: 'assign', file, line: 280, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 24 */ { kind: 'assign', file, line: 281, column: 5, text: 'dueOff := if request.action == "off" then dueOff + { target } else dueOff - { target }', field: 'dueOff' },
+  /* 25 */ { kind: 'when', file, line: 285, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 26 */ { kind: 'assert', file, line: 287, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 27 */ { kind: 'assert', file, line: 288, column: 24, text: 'rightly or target not in rebooted' },
+  /* 28 */ { kind: 'if', file, line: 291, column: 8, text: 'action == "reboot"' },
+  /* 29 */ { kind: 'assign', file, line: 291, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 30 */ { kind: 'when', file, line: 294, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 31 */ { kind: 'when', file, line: 294, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 32 */ { kind: 'if', file, line: 295, column: 8, text: 'done and targets[target] and target not in dueOff' },
+  /* 33 */ { kind: 'assign', file, line: 296, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 34 */ { kind: 'assign', file, line: 297, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 35 */ { kind: 'assign', file, line: 299, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -815,6 +826,7 @@ const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
       durable: false,
     },
     { name: 'unfencing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'dueOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
   react,

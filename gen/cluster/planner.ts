@@ -327,7 +327,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
       ),
     })
   }
-  const ordered = inFormerOrder(graph, work)
+  const ordered = inFormerOrder(graph, work, cluster.cib)
   const wanted = input2.urgent ? urgentSteps(ordered, input2.earlier, cib) : withoutUnsafeRecoveries(ordered, work)
   if (input2.urgent &&
     !input2.startingUp &&

@@ -943,8 +943,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { state } = x
-  if (!x.asked(155, !same(tally, state.ringVotes))) return x.refuse(155) // no request depends on it
-  state.ringVotes = x.wrote(156, tally)
+  if (!x.asked(157, !same(tally, state.ringVotes))) return x.refuse(157) // no request depends on it
+  state.ringVotes = x.wrote(158, tally)
   recountDisks(x)
 }
 
@@ -952,12 +952,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(157, now !== state.diskCondition)) return x.refuse(157) // the value is unchanged
-  state.diskCondition = x.wrote(158, now)
-  if (x.asked(159, size(state.replicas) !== 0)) {
+  if (!x.asked(159, now !== state.diskCondition)) return x.refuse(159) // the value is unchanged
+  state.diskCondition = x.wrote(160, now)
+  if (x.asked(161, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(160, !full && state.phase === 'Accepting')) {
+  if (x.asked(162, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -968,26 +968,26 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
  */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(161, same(request.ring, state.synced))) return x.refuse(161) // the input is from an earlier ring
+  if (!x.asked(163, same(request.ring, state.synced))) return x.refuse(163) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(162, stored)
+  state.home = x.wrote(164, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(163, kept)
+  state.keptNames = x.wrote(165, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { state } = x
-  state.hasQuorum = x.wrote(164, quorate)
+  state.hasQuorum = x.wrote(166, quorate)
   recordUse(x)
 }
 
@@ -995,7 +995,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    165,
+    167,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -1004,7 +1004,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(166, now)
+  state.description = x.wrote(168, now)
   keepNames(
     x,
     keepPairs(
@@ -1014,7 +1014,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )
   confirmHome(x)
   if (x.asked(
-    167,
+    169,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
   )) {
@@ -1025,18 +1025,18 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (x.asked(168, state.phase === 'Accepting')) {
+  if (x.asked(170, state.phase === 'Accepting')) {
     noteAwake(x, roster.awake)
   }
-  if (!x.asked(169, state.description !== null)) return x.refuse(169) // names are taken as given
-  state.presumed = x.wrote(170, keepKeys(state.presumed, roster.awake))
+  if (!x.asked(171, state.description !== null)) return x.refuse(171) // names are taken as given
+  state.presumed = x.wrote(172, keepKeys(state.presumed, roster.awake))
   state.witnessed = x.wrote(
-    171,
+    173,
     keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
   )
-  if (x.asked(172, roster.quorate && roster.started)) {
-    state.established = x.wrote(173, true)
-    state.witnessed = x.wrote(174, merge(state.witnessed, state.presumed))
+  if (x.asked(174, roster.quorate && roster.started)) {
+    state.established = x.wrote(175, true)
+    state.witnessed = x.wrote(176, merge(state.witnessed, state.presumed))
   }
   confirmHome(x)
 }
@@ -1045,7 +1045,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(175, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(175)
+  if (!x.asked(177, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(177)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1066,8 +1066,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { state } = x
-  if (x.asked(176, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(177, alter(commit, { restored: true }))
+  if (x.asked(178, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(179, alter(commit, { restored: true }))
   }
 }
 
@@ -1075,12 +1075,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(178, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(178)
+  if (!x.asked(180, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(180)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(179, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(180, drop(state.unsavedRevocations, 1))
+      if (x.asked(181, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(182, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1092,9 +1092,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(181, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(182, drop(state.unsavedRevisions, 1))
-        if (x.asked(183, stored)) {
+      if (x.asked(183, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(184, drop(state.unsavedRevisions, 1))
+        if (x.asked(185, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1111,7 +1111,7 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
 /** spec/cluster/replication/claims.mu */
 function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: HeirsFound): void {
   const { state } = x
-  if (x.asked(184, !state.lacksState && !older(revision(x), least2))) {
+  if (x.asked(186, !state.lacksState && !older(revision(x), least2))) {
     setHeirs(x, found)
   }
 }
@@ -1122,41 +1122,41 @@ function onHeirsFound(x: ReplicatorWork, { heirs: found, revision: least2 }: Hei
  */
 function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): void {
   const { state } = x
-  if (!x.asked(185, state.ringVotes !== null)) return x.refuse(185) // the ring waits for no absent node
+  if (!x.asked(187, state.ringVotes !== null)) return x.refuse(187) // the ring waits for no absent node
   const tally = state.ringVotes
   if (tally !== null) {
     // the ring waits for no absent node
     if (!x.asked(
-      186,
+      188,
       state.hasChosen && (!state.ringVerdict.hasNewest || state.ringVerdict.isContested),
-    )) return x.refuse(186)
+    )) return x.refuse(188)
     // the operator still expects other nodes
     if (!x.asked(
-      187,
+      189,
       expected === tally.total ||
         expected > tally.total &&
           expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:129:79'), tally.expected),
-    )) return x.refuse(187)
+    )) return x.refuse(189)
     x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
   } else {}
 }
 
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(188, stored !== null)) return x.refuse(188) // no CIB is stored, so the initial one applies
+  if (!x.asked(190, stored !== null)) return x.refuse(190) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(189, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(190, stored.discarded)
+    state.loaded = x.wrote(191, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(192, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(191, size(state.loaded) === 0)) return x.refuse(191) // a stored CIB was loaded
-  state.lacksState = x.wrote(192, true)
+  if (!x.asked(193, size(state.loaded) === 0)) return x.refuse(193) // a stored CIB was loaded
+  state.lacksState = x.wrote(194, true)
   state.loaded = x.wrote(
-    193,
+    195,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1171,28 +1171,28 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(194, 'Syncing')
+  x.become(196, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(195, 'Syncing')
-  state.synced = x.wrote(196, ring)
-  state.replicas = x.wrote(197, members)
-  state.offers = x.wrote(198, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(199, emptyMap<NodeId, string>())
-  state.claims = x.wrote(200, emptyMap<NodeId, Claim>())
-  state.ringVerdict = x.wrote(201, unchallenged)
-  state.conflicts = x.wrote(202, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(203, emptyMap<NodeId, DiskCondition>())
+  x.become(197, 'Syncing')
+  state.synced = x.wrote(198, ring)
+  state.replicas = x.wrote(199, members)
+  state.offers = x.wrote(200, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(201, emptyMap<NodeId, string>())
+  state.claims = x.wrote(202, emptyMap<NodeId, Claim>())
+  state.ringVerdict = x.wrote(203, unchallenged)
+  state.conflicts = x.wrote(204, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(205, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(204, isPerishable(p.order))) {
+    if (x.asked(206, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        205,
+        207,
         put(
           state.pending,
           id,
@@ -1211,11 +1211,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(206, same(ring, state.synced))) return x.refuse(206) // the input is from an earlier ring
-  if (x.asked(207, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(208, same(ring, state.synced))) return x.refuse(208) // the input is from an earlier ring
+  if (x.asked(209, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(208, config.comparesDigests)) {
+  if (x.asked(210, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1241,55 +1241,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(209, same(ring, state.synced))) {
-        state.digests = x.wrote(210, put(state.digests, from2, digest))
+      if (x.asked(211, same(ring, state.synced))) {
+        state.digests = x.wrote(212, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(211, same(ring2, state.synced))) {
+      if (x.asked(213, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          212,
+          214,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(213, subset(state.replicas, keysOf(state.offers)))) return x.refuse(213)
-        state.protocol = x.wrote(214, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '257:21'))
+        if (!x.asked(215, subset(state.replicas, keysOf(state.offers)))) return x.refuse(215)
+        state.protocol = x.wrote(216, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '257:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(215, state.protocol >= oldestProtocol)) return x.refuse(215)
+        if (!x.asked(217, state.protocol >= oldestProtocol)) return x.refuse(217)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(216, admitted && allHaveIt(x))) {
+        if (x.asked(218, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), self)
-        } else if (x.asked(217, admitted && self === newest(x))) {
+        } else if (x.asked(219, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(218, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(220, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(219, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(221, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(220, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(222, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, from2)
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(221, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(222, false)
+      if (x.asked(223, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(224, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, null)
         break matched
@@ -1297,75 +1297,75 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'Claimed') {
       const { ring: ring6, claim } = msg
-      if (x.asked(223, same(ring6, state.synced))) {
-        state.claims = x.wrote(224, put(state.claims, from2, claim))
+      if (x.asked(225, same(ring6, state.synced))) {
+        state.claims = x.wrote(226, put(state.claims, from2, claim))
         break matched
       }
     }
     if (msg.kind === 'WaitOverridden') {
       const { ring: ring7 } = msg
-      if (x.asked(225, same(ring7, state.synced))) {
+      if (x.asked(227, same(ring7, state.synced))) {
         overrideWait(x, from2)
         break matched
       }
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring8, commit: theirs3 } = msg
-      if (x.asked(226, same(ring8, state.synced))) {
-        state.commitOffers = x.wrote(227, put(state.commitOffers, from2, theirs3))
+      if (x.asked(228, same(ring8, state.synced))) {
+        state.commitOffers = x.wrote(229, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
       const { ring: ring9 } = msg
-      if (x.asked(228, same(ring9, state.synced))) {
-        state.inUse = x.wrote(229, union(state.inUse, setOf<NodeId>([from2])))
+      if (x.asked(230, same(ring9, state.synced))) {
+        state.inUse = x.wrote(231, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring10, revision: theirs4 } = msg
-      if (x.asked(230, same(ring10, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(232, same(ring10, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(231, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(233, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order } = msg
-      if (x.asked(232, state.phase === 'Accepting')) {
+      if (x.asked(234, state.phase === 'Accepting')) {
         apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(233, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(235, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
       const { ring: ring11, asker: asker2, id: id3 } = msg
-      if (x.asked(234, isOwnRequest(x, ring11, asker2, id3))) {
+      if (x.asked(236, isOwnRequest(x, ring11, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring12, asker: asker3, id: id4 } = msg
-      if (x.asked(235, isOwnRequest(x, ring12, asker3, id4))) {
+      if (x.asked(237, isOwnRequest(x, ring12, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
       const { ring: ring13, condition } = msg
-      if (x.asked(236, same(ring13, state.synced))) {
+      if (x.asked(238, same(ring13, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1380,36 +1380,36 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(237, state.phase === 'Syncing')) {
+  if (x.asked(239, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
   const hadAuthority = mayAct(x)
-  x.become(238, 'Accepting')
-  state.writable = x.wrote(239, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
-  if (x.asked(240, state.writable)) {
-    state.served = x.wrote(241, true)
+  x.become(240, 'Accepting')
+  state.writable = x.wrote(241, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  if (x.asked(242, state.writable)) {
+    state.served = x.wrote(243, true)
   }
   noteAuthority(x, hadAuthority)
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(242, !has(keysOf(state.pending), id))) return x.refuse(242) // the request is already pending
-  if (x.asked(243, same(order, RequestShutdown$({ kind: 'Retire' })))) {
-    state.isLeaving = x.wrote(244, true)
-    state.isWitness = x.wrote(245, false)
-    if (x.asked(246, state.wantsCib)) {
+  if (!x.asked(244, !has(keysOf(state.pending), id))) return x.refuse(244) // the request is already pending
+  if (x.asked(245, same(order, RequestShutdown$({ kind: 'Retire' })))) {
+    state.isLeaving = x.wrote(246, true)
+    state.isWitness = x.wrote(247, false)
+    if (x.asked(248, state.wantsCib)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   }
-  if (x.asked(247, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(249, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    248,
+    250,
     put(
       state.pending,
       id,
@@ -1426,16 +1426,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(249, state.phase === 'Accepting')) {
+  if (x.asked(251, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(250, isPerishable(order))) {
+  } else if (x.asked(252, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(251, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(253, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1758,19 +1758,35 @@ function admitMembers(x: ReplicatorWork): boolean {
 function presumeActive(x: ReplicatorWork, given2: Configuration, strangers: SortedSet<NodeId>): boolean {
   const { self, state } = x
   const kin = keepPairs(dropKeys(state.folders, strangers), (n, one) => hasCib(one))
-  const isKnown = state.namings.values.some(m => m.established) || kin.values.some(one2 => one2.fit === 'AtHome')
+  const isKnown = state.namings.values.some(m => m.established)
   if (x.asked(40, !identifies(x) || !knowsAuthority(state.protocol) || size(kin) === 0 || isKnown)) {
     return true
   }
   agreeOnNames(x, given2.cluster)
   state.presumed = x.wrote(41, dropKeys(displaced(mappingOf(given2.cluster), state.names), keysOf(kin)))
+  for (const [n2, one2] of pairs(kin)) {
+    if (x.asked(42, one2.fit === 'AtHome')) {
+      state.presumed = x.wrote(
+        43,
+        dropKeys(
+          state.presumed,
+          keysOf(
+            displaced(
+              mappingOf(given2.cluster),
+              valueAt(state.namings, n2, 'spec/cluster/replication/introductions.mu:221:73').file.names,
+            ),
+          ),
+        ),
+      )
+    }
+  }
   for (const [node, old] of pairs(keepKeys(state.presumed, state.replicas))) {
     x.emit(TurnedAway$({ kind: 'TurnedAway', node, why: IdInUse$({ kind: 'IdInUse', name: old.name }) }))
   }
-  if (x.asked(42, has(state.presumed, self))) {
+  if (x.asked(44, has(state.presumed, self))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  state.witnessed = x.wrote(43, dropKeys(state.witnessed, keysOf(state.presumed)))
+  state.witnessed = x.wrote(45, dropKeys(state.witnessed, keysOf(state.presumed)))
   return !meets(keysOf(state.presumed), state.replicas)
 }
 
@@ -1788,9 +1804,9 @@ function setAside(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(44, identifies(x))) return // the ring takes the CIB's names as given
+  if (!x.asked(46, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
-    45,
+    47,
     withAllKept(
       x,
       agreedNames(
@@ -1800,7 +1816,7 @@ function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
       ),
     ),
   )
-  state.joining = x.wrote(46, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  state.joining = x.wrote(48, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
 /** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu) */
@@ -1808,7 +1824,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
   noteKeptNames(x, now.cluster)
-  if (x.asked(47, !same(now, given2))) {
+  if (x.asked(49, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1840,7 +1856,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(48, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(50, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
@@ -1848,22 +1864,22 @@ function storeCorrection(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu */
 function storeCommitState(x: ReplicatorWork, now: CommitState): void {
   const { state } = x
-  if (!x.asked(49, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(50, now)
+  if (!x.asked(51, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(52, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(51, emptyMap<NodeId, CommitState>())
-  state.inUse = x.wrote(52, emptySet<NodeId>())
-  state.hasChosen = x.wrote(53, false)
-  state.reportedRevision = x.wrote(54, null)
-  state.storedRevisions = x.wrote(55, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(56, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(57, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(58, List.of<RequestKey>())
+  state.commitOffers = x.wrote(53, emptyMap<NodeId, CommitState>())
+  state.inUse = x.wrote(54, emptySet<NodeId>())
+  state.hasChosen = x.wrote(55, false)
+  state.reportedRevision = x.wrote(56, null)
+  state.storedRevisions = x.wrote(57, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(58, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(59, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(60, List.of<RequestKey>())
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -1871,7 +1887,7 @@ function offerCommitState(x: ReplicatorWork): void {
   const { state } = x
   const own = ownCommitState(x)
   if (x.asked(
-    59,
+    61,
     own.revision.epoch > 0 &&
       configuration(x).lineage.items.some(r => older(own.committed, r) && r.ring.seq < own.usedOn),
   )) {
@@ -1886,10 +1902,10 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.hasChosen = x.wrote(60, true)
+  state.hasChosen = x.wrote(62, true)
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(61, size(holders) === 0)) {
+  if (x.asked(63, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
     let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:128:20'), {
@@ -1897,7 +1913,7 @@ function adoptCommitState(x: ReplicatorWork): void {
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
-      if (x.asked(62, older(merged.committed, one4.committed))) {
+      if (x.asked(64, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1915,7 +1931,7 @@ function recordUse(x: ReplicatorWork): void {
   const { state } = x
   const mayIgnore = state.hasChosen && knowsAuthority(state.protocol) && ignores(x)
   if (x.asked(
-    63,
+    65,
     state.hasChosen &&
       same(
         authorityOf(state.hasQuorum, mayIgnore, state.ringVerdict, state.ringVerdict.absentHeirs),
@@ -1931,17 +1947,17 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { state } = x
   // the revision is committed or reported
-  if (!x.asked(64, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
-  if (!x.asked(65, state.writable)) return // nothing is committed without quorum
+  if (!x.asked(66, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(67, state.writable)) return // nothing is committed without quorum
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(66, revision(x))
+  state.reportedRevision = x.wrote(68, revision(x))
   awaitRevision(x)
 }
 
 /** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(67, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(69, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1955,12 +1971,12 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
-  if (x.asked(68, order.kind === 'Revise' && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(69, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+  if (x.asked(70, order.kind === 'Revise' && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(71, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
     reportRevision(x)
-  } else if (x.asked(70, order.kind === 'Revise')) {
+  } else if (x.asked(72, order.kind === 'Revise')) {
     x.emit(CheckStored$({ kind: 'CheckStored', request }))
-  } else if (x.asked(71, revocationNeedsSave(x, order))) {
+  } else if (x.asked(73, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   }
 }
@@ -1968,7 +1984,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Clus
 /** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(72, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(74, put(state.storedRevisions, member, theirs))
   commitStored(x)
 }
 
@@ -1981,19 +1997,19 @@ function commitStored(x: ReplicatorWork): void {
       r => [r.epoch, r.ring.seq],
     ),
   )
-  if (!x.asked(73, last(candidates) !== null)) return // too few disks have a new revision
+  if (!x.asked(75, last(candidates) !== null)) return // too few disks have a new revision
   const stored = last(candidates)
   if (stored !== null) {
     // too few disks have a new revision
-    if (!x.asked(74, state.writable && !older(stored, ownCommitState(x).committed))) return
+    if (!x.asked(76, state.writable && !older(stored, ownCommitState(x).committed))) return
     storeCommitState(x, alter(ownCommitState(x), { committed: stored }))
     for (const one of state.uncommitted.items) {
-      if (x.asked(75, !older(stored, one.revision))) {
+      if (x.asked(77, !older(stored, one.revision))) {
         x.emit(CheckStored$({ kind: 'CheckStored', request: one.request }))
       }
     }
     state.uncommitted = x.wrote(
-      76,
+      78,
       new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(stored, one2.revision))),
     )
   } else {}
@@ -2002,14 +2018,14 @@ function commitStored(x: ReplicatorWork): void {
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(77, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(79, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(78, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(80, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -2022,8 +2038,8 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportStored(x, one.request, false)
   }
-  state.uncommitted = x.wrote(79, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(80, null)
+  state.uncommitted = x.wrote(81, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(82, null)
 }
 
 /**
@@ -2036,20 +2052,20 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   const { self, state } = x
   const strangers = sender !== null ? strangersTo(x, sender, given2) : state.replicas
   const mayStay = presumeActive(x, given2, strangers)
-  if (!x.asked(81, mayStay)) return // a member has to leave first
+  if (!x.asked(83, mayStay)) return // a member has to leave first
   const foreign = isForeignTo(x, sender ?? self)
   const before2 = configuration(x)
   const shared: number = foreign ? 0 : sharedEpoch(before2.lineage, given2.lineage)
-  if (x.asked(82, shared < revision(x).epoch)) {
+  if (x.asked(84, shared < revision(x).epoch)) {
     x.emit(EpochsDropped$({ kind: 'EpochsDropped', after: shared, through: revision(x).epoch }))
   }
-  if (x.asked(83, foreign)) {
+  if (x.asked(85, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(84, !same(given2, before2))) {
+  } else if (x.asked(86, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(85, conflict)) {
+    if (x.asked(87, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -2062,11 +2078,11 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   }
   judgeRing(x, ringNodesOf(given2.cluster), strangers)
   adoptCommitState(x)
-  state.claims = x.wrote(86, emptyMap<NodeId, Claim>())
+  state.claims = x.wrote(88, emptyMap<NodeId, Claim>())
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(87, size(state.discarded) !== 0)) {
+  if (x.asked(89, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
@@ -2077,10 +2093,10 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
       }),
     }))
   }
-  state.founders = x.wrote(88, foundingNodes(x))
+  state.founders = x.wrote(90, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   let cluster: Cluster = effective(now)
-  if (x.asked(89, !state.ringVerdict.hasNewest)) {
+  if (x.asked(91, !state.ringVerdict.hasNewest)) {
     cluster = alter(cluster, { cib: heedingQuorum(cluster.cib) })
   }
   const changed = foreign
@@ -2092,33 +2108,33 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(90, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(92, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /** spec/cluster/replication/claims.mu */
 function setHeirs(x: ReplicatorWork, now: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(91, !same(now, state.heirs))) return // the value is unchanged
-  state.heirs = x.wrote(92, now)
+  if (!x.asked(93, !same(now, state.heirs))) return // the value is unchanged
+  state.heirs = x.wrote(94, now)
   x.emit(HeirsChanged$({ kind: 'HeirsChanged', heirs: state.heirs, revision: revision(x) }))
 }
 
 /** spec/cluster/replication/claims.mu */
 function forgetStanding(x: ReplicatorWork): void {
   const { state } = x
-  state.lacksState = x.wrote(93, true)
-  state.isWitness = x.wrote(94, false)
+  state.lacksState = x.wrote(95, true)
+  state.isWitness = x.wrote(96, false)
   setHeirs(x, emptySet<NodeId>())
 }
 
 /** spec/cluster/replication/claims.mu */
 function offerClaim(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(95, state.ringVotes !== null)) return // it would change no verdict
+  if (!x.asked(97, state.ringVotes !== null)) return // it would change no verdict
   const tally = state.ringVotes
   if (tally !== null) {
     // it would change no verdict
-    if (!x.asked(96, !state.isWitness || areDispensable(x, state.replicas) || state.overriddenOn !== null)) return
+    if (!x.asked(98, !state.isWitness || areDispensable(x, state.replicas) || state.overriddenOn !== null)) return
     x.emit(Announce$({
       kind: 'Announce',
       word: Claimed$({
@@ -2142,7 +2158,7 @@ function offerClaim(x: ReplicatorWork): void {
  */
 function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: SortedSet<NodeId>): void {
   const { self, state } = x
-  if (x.asked(97, has(strangers, self))) {
+  if (x.asked(99, has(strangers, self))) {
     forgetStanding(x)
   }
   const tally = state.ringVotes
@@ -2150,7 +2166,7 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     for (const n of strangers.items) {
       const theirs = given(get(state.claims, n), it => it !== null ? it.tally : tally)
       state.claims = x.wrote(
-        98,
+        100,
         put(
           state.claims,
           n,
@@ -2166,15 +2182,15 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     isFounding: same(strangers, state.replicas),
     claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
   })
-  state.ringVerdict = x.wrote(99, verdictOn(partition))
+  state.ringVerdict = x.wrote(101, verdictOn(partition))
   state.overriddenOn = x.wrote(
-    100,
+    102,
     subset(nodes, state.replicas) ? null : last(new List<number>(sortBy(overrides(x).items, seq => [seq]))),
   )
-  if (x.asked(101, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
-    state.lacksState = x.wrote(102, false)
+  if (x.asked(103, state.ringVerdict.hasNewest && (state.hasQuorum || ignores(x)))) {
+    state.lacksState = x.wrote(104, false)
     setHeirs(x, union(state.replicas, state.ringVerdict.absentHeirs))
-  } else if (x.asked(103, size(state.heirs) !== 0)) {
+  } else if (x.asked(105, size(state.heirs) !== 0)) {
     setHeirs(x, union(state.heirs, state.replicas))
   }
 }
@@ -2188,16 +2204,16 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
   const before2 = authority(x)
   const hasShrunk = !subset(state.ringVerdict.absentHeirs, awake)
   state.ringVerdict = x.wrote(
-    104,
+    106,
     alter(state.ringVerdict, { absentHeirs: intersect(state.ringVerdict.absentHeirs, awake) }),
   )
   const staying = union(intersect(state.replicas, awake), state.ringVerdict.absentHeirs)
-  if (x.asked(105, state.writable && size(staying) !== 0)) {
+  if (x.asked(107, state.writable && size(staying) !== 0)) {
     setHeirs(x, staying)
   }
-  if (x.asked(106, !same(authority(x), before2))) {
+  if (x.asked(108, !same(authority(x), before2))) {
     noteAuthority(x, same(before2, MayAct$({ kind: 'MayAct' })))
-  } else if (x.asked(107, hasShrunk)) {
+  } else if (x.asked(109, hasShrunk)) {
     recountDisks(x)
   }
 }
@@ -2205,17 +2221,17 @@ function noteAwake(x: ReplicatorWork, awake: SortedSet<NodeId>): void {
 /** spec/cluster/replication/claims.mu */
 function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
   const { state } = x
-  if (x.asked(108, mayAct(x) !== hadIt)) {
+  if (x.asked(110, mayAct(x) !== hadIt)) {
     x.emit(AuthorityChanged$({ kind: 'AuthorityChanged', ring: state.synced, mayAct: mayAct(x) }))
   }
-  if (x.asked(109, state.writable)) {
-    state.lacksState = x.wrote(110, false)
+  if (x.asked(111, state.writable)) {
+    state.lacksState = x.wrote(112, false)
   }
-  if (x.asked(111, mayAct(x) && !state.isLeaving)) {
-    state.isWitness = x.wrote(112, true)
+  if (x.asked(113, mayAct(x) && !state.isLeaving)) {
+    state.isWitness = x.wrote(114, true)
   }
-  if (x.asked(113, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
-    state.isWitness = x.wrote(114, false)
+  if (x.asked(115, !state.writable && usesUnfencing(configuration(x).cluster.cib))) {
+    state.isWitness = x.wrote(116, false)
   }
   resumeRequests(x)
 }
@@ -2223,11 +2239,11 @@ function noteAuthority(x: ReplicatorWork, hadIt: boolean): void {
 /** spec/cluster/replication/claims.mu */
 function overrideWait(x: ReplicatorWork, from2: NodeId): void {
   const { self, state } = x
-  state.lacksState = x.wrote(115, false)
-  state.overriddenOn = x.wrote(116, state.synced.seq)
+  state.lacksState = x.wrote(117, false)
+  state.overriddenOn = x.wrote(118, state.synced.seq)
   setHeirs(x, state.replicas)
-  state.ringVerdict = x.wrote(117, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
-  if (x.asked(118, from2 === self)) {
+  state.ringVerdict = x.wrote(119, alter(state.ringVerdict, { absentHeirs: emptySet<NodeId>() }))
+  if (x.asked(120, from2 === self)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2235,9 +2251,9 @@ function overrideWait(x: ReplicatorWork, from2: NodeId): void {
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(119, List.of<Configuration>(now))
+  state.loaded = x.wrote(121, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(120, state.phase === 'Accepting')) {
+  if (x.asked(122, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -2245,13 +2261,13 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /** Runs when the ring's authority has changed. */
 function resumeRequests(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(121, !hasRivals(x))) return // nothing changes until they are down
+  if (!x.asked(123, !hasRivals(x))) return // nothing changes until they are down
   for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
-    state.pending = x.wrote(122, put(state.pending, id2, alter(valueAt(state.pending, id2, '316:7'), { held: false })))
+    state.pending = x.wrote(124, put(state.pending, id2, alter(valueAt(state.pending, id2, '316:7'), { held: false })))
     submit(x, id2)
   }
-  if (!x.asked(123, state.writable)) return // nothing changes without quorum
-  if (x.asked(124, revision(x).ring.seq === 0)) {
+  if (!x.asked(125, state.writable)) return // nothing changes without quorum
+  if (x.asked(126, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -2275,9 +2291,9 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
 function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: NodeId): void {
   const { self, state } = x
-  if (x.asked(125, order.kind === 'Revise' && hasRivals(x))) {
-    if (x.asked(126, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(127, put(state.pending, id, alter(valueAt(state.pending, id, '356:49'), { held: true })))
+  if (x.asked(127, order.kind === 'Revise' && hasRivals(x))) {
+    if (x.asked(128, from2 === self && has(keysOf(state.pending), id))) {
+      state.pending = x.wrote(129, put(state.pending, id, alter(valueAt(state.pending, id, '356:49'), { held: true })))
     }
     return
   }
@@ -2286,56 +2302,56 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(128, allowed)) {
+      if (x.asked(130, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(129, !granted)) {
+      if (x.asked(131, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(130, allowed)) {
+      if (x.asked(132, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(131, order.kind === 'Revise')) {
+  if (x.asked(133, order.kind === 'Revise')) {
     x.emit(EditDecided$({ kind: 'EditDecided', origin: from2, isStale: !accepted }))
   }
-  if (x.asked(132, allowed)) {
+  if (x.asked(134, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(133, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(135, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    134,
+    136,
     put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    135,
+    137,
     put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { needsDisks: mustBeStored(x, order) })),
   )
-  if (x.asked(136, order.kind === 'Revise')) {
+  if (x.asked(138, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      137,
+      139,
       put(state.pending, id, alter(valueAt(state.pending, id, '372:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    138,
+    140,
     put(state.pending, id, alter(valueAt(state.pending, id, '373:5'), { refused: !accepted })),
   )
-  if (x.asked(139, !accepted && !valueAt(state.pending, id, '376:29').repeated)) {
+  if (x.asked(141, !accepted && !valueAt(state.pending, id, '376:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(140, !allowed)) {
+  if (x.asked(142, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2346,22 +2362,22 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(141, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(143, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(142, size(results) === 0)) {
+  if (x.asked(144, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(143, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(144, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(145, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(146, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(145, edit.resolves)) {
+  if (x.asked(147, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
@@ -2382,7 +2398,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(146, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(148, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2392,9 +2408,9 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(147, valueAt(state.pending, id, '426:10').waiting !== null)) return
+  if (!x.asked(149, valueAt(state.pending, id, '426:10').waiting !== null)) return
   state.pending = x.wrote(
-    148,
+    150,
     put(
       state.pending,
       id,
@@ -2410,7 +2426,7 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
   const one = valueAt(state.pending, id, '431:15')
   if (x.asked(
-    149,
+    151,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2421,13 +2437,13 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
   const done2 = decided && !valueAt(state.pending, id, '439:32').refused
-  if (x.asked(150, decided && !done2)) {
+  if (x.asked(152, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
   const made = valueAt(state.pending, id, '441:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(151, done2 && made.epoch > 0)) {
+      if (x.asked(153, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
@@ -2443,14 +2459,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(152, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(154, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(153, List.of<Configuration>())
-  state.conflicts = x.wrote(154, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(155, List.of<Configuration>())
+  state.conflicts = x.wrote(156, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2874,216 +2890,218 @@ const sitesOfReplicator: readonly Site[] = [
   /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 8, text: 'wantsCib' },
   /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 214, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or kin == {} or isKnown' },
   /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 217, column: 5, text: 'presumed := displaced(mappingOf(given.cluster), names) - keys(kin)', field: 'presumed' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 8, text: 'self in presumed' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 220, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
-  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 268, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 269, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 284, column: 8, text: 'now != given' },
-  /* 48 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 304, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 71, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 79, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 80, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 81, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 82, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 83, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 84, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 85, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 86, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 90, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 122, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 125, column: 8, text: 'holders == []' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 143, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
-  /* 64 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 154, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 155, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 8, text: 'replicas == { self }' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 172, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 173, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 175, column: 15, text: 'order is Revise(_)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 177, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 183, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 195, column: 10, text: 'not older(stored, one.revision)' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 197, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 36, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 40, column: 8, text: 'shared < revision().epoch' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 8, text: 'foreign' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 15, text: 'given != before' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 10, text: 'conflict' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 55, column: 8, text: 'discarded != []' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 58, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 61, column: 8, text: 'not ringVerdict.hasNewest' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 65, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 49, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 50, column: 5, text: 'heirs := now', field: 'heirs' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 55, column: 5, text: 'isWitness := false', field: 'isWitness' },
-  /* 95 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
-  /* 96 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 77, column: 8, text: 'self in strangers' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 81, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 92, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 94, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 95, column: 7, text: 'lacksState := false', field: 'lacksState' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 15, text: 'heirs != {}' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'writable and staying != {}' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'authority() != before' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 111, column: 15, text: 'hasShrunk' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'mayAct() != hadIt' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'writable' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 19, text: 'lacksState := false', field: 'lacksState' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 119, column: 8, text: 'mayAct() and not isLeaving' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 119, column: 37, text: 'isWitness := true', field: 'isWitness' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 121, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 121, column: 70, text: 'isWitness := false', field: 'isWitness' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'lacksState := false', field: 'lacksState' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
-  /* 119 */ { kind: 'assign', file, line: 211, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 120 */ { kind: 'if', file, line: 213, column: 8, text: 'phase == Accepting' },
-  /* 121 */ { kind: 'when', file, line: 314, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
-  /* 122 */ { kind: 'assign', file, line: 316, column: 7, text: 'pending[id].held := false', field: 'pending' },
-  /* 123 */ { kind: 'when', file, line: 319, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
-  /* 124 */ { kind: 'if', file, line: 321, column: 8, text: 'revision().ring.seq == 0' },
-  /* 125 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 126 */ { kind: 'if', file, line: 356, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 127 */ { kind: 'assign', file, line: 356, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 128 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
-  /* 129 */ { kind: 'where', file, line: 364, column: 38, text: 'not granted' },
-  /* 130 */ { kind: 'if', file, line: 365, column: 15, text: 'allowed' },
-  /* 131 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
-  /* 132 */ { kind: 'if', file, line: 368, column: 8, text: 'allowed' },
-  /* 133 */ { kind: 'when', file, line: 369, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 134 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 135 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 136 */ { kind: 'if', file, line: 372, column: 8, text: 'order is Revise(_)' },
-  /* 137 */ { kind: 'assign', file, line: 372, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 138 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 139 */ { kind: 'if', file, line: 376, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 140 */ { kind: 'if', file, line: 380, column: 8, text: 'not allowed' },
-  /* 141 */ { kind: 'if', file, line: 386, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 142 */ { kind: 'if', file, line: 391, column: 8, text: 'results == []' },
-  /* 143 */ { kind: 'if', file, line: 395, column: 8, text: 'edit.content == Unchanged' },
-  /* 144 */ { kind: 'if', file, line: 398, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 145 */ { kind: 'if', file, line: 401, column: 8, text: 'edit.resolves' },
-  /* 146 */ { kind: 'when', file, line: 418, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 147 */ { kind: 'when', file, line: 426, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 148 */ { kind: 'assign', file, line: 427, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 149 */ { kind: 'if', file, line: 432, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 150 */ { kind: 'if', file, line: 440, column: 8, text: 'decided and not done' },
-  /* 151 */ { kind: 'where', file, line: 442, column: 24, text: 'done and made.epoch > 0' },
-  /* 152 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 153 */ { kind: 'assign', file, line: 463, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 154 */ { kind: 'assign', file, line: 464, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 175 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 65, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
-  /* 178 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 179 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 181 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 186 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
-  /* 188 */ { kind: 'when', file, line: 189, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 189 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 190 */ { kind: 'assign', file, line: 191, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 191 */ { kind: 'when', file, line: 195, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 192 */ { kind: 'assign', file, line: 196, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 193 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 194 */ { kind: 'assign', file, line: 218, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 195 */ { kind: 'assign', file, line: 220, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 196 */ { kind: 'assign', file, line: 221, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 197 */ { kind: 'assign', file, line: 222, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 198 */ { kind: 'assign', file, line: 223, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 199 */ { kind: 'assign', file, line: 224, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 200 */ { kind: 'assign', file, line: 225, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 201 */ { kind: 'assign', file, line: 226, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 202 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 203 */ { kind: 'assign', file, line: 228, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 204 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
-  /* 205 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
-  /* 206 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 207 */ { kind: 'if', file, line: 241, column: 8, text: 'diskCondition != Healthy' },
-  /* 208 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
-  /* 209 */ { kind: 'where', file, line: 253, column: 37, text: 'ring == synced' },
-  /* 210 */ { kind: 'assign', file, line: 253, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 211 */ { kind: 'where', file, line: 254, column: 59, text: 'ring == synced' },
-  /* 212 */ { kind: 'assign', file, line: 255, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 213 */ { kind: 'when', file, line: 256, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 214 */ { kind: 'assign', file, line: 257, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 215 */ { kind: 'when', file, line: 258, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 216 */ { kind: 'if', file, line: 261, column: 12, text: 'admitted and allHaveIt()' },
-  /* 217 */ { kind: 'if', file, line: 263, column: 19, text: 'admitted and self == newest()' },
-  /* 218 */ { kind: 'assign', file, line: 266, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 219 */ { kind: 'where', file, line: 268, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 220 */ { kind: 'where', file, line: 274, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 221 */ { kind: 'where', file, line: 278, column: 38, text: 'ring == synced and wantsCib' },
-  /* 222 */ { kind: 'assign', file, line: 279, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 223 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
-  /* 224 */ { kind: 'assign', file, line: 283, column: 52, text: 'claims[from] := claim', field: 'claims' },
-  /* 225 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced' },
-  /* 226 */ { kind: 'where', file, line: 285, column: 39, text: 'ring == synced' },
-  /* 227 */ { kind: 'assign', file, line: 285, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 228 */ { kind: 'where', file, line: 286, column: 36, text: 'ring == synced' },
-  /* 229 */ { kind: 'assign', file, line: 286, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 230 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 231 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 232 */ { kind: 'where', file, line: 289, column: 44, text: 'phase == Accepting' },
-  /* 233 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 234 */ { kind: 'where', file, line: 291, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 235 */ { kind: 'where', file, line: 292, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 236 */ { kind: 'where', file, line: 293, column: 40, text: 'ring == synced' },
-  /* 237 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
-  /* 238 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 239 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
-  /* 240 */ { kind: 'if', file, line: 308, column: 8, text: 'writable' },
-  /* 241 */ { kind: 'assign', file, line: 308, column: 19, text: 'served := true', field: 'served' },
-  /* 242 */ { kind: 'when', file, line: 334, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 243 */ { kind: 'if', file, line: 335, column: 8, text: 'order == RequestShutdown' },
-  /* 244 */ { kind: 'assign', file, line: 336, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 245 */ { kind: 'assign', file, line: 337, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 246 */ { kind: 'if', file, line: 338, column: 10, text: 'wantsCib' },
-  /* 247 */ { kind: 'if', file, line: 340, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 248 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 249 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Accepting' },
-  /* 250 */ { kind: 'if', file, line: 346, column: 50, text: 'isPerishable(order)' },
-  /* 251 */ { kind: 'assign', file, line: 351, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 220, column: 10, text: 'one.fit == AtHome' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 221, column: 9, text: 'presumed := presumed - keys(displaced(mappingOf(given.cluster), namings[n].file.names))', field: 'presumed' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 225, column: 8, text: 'self in presumed' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 226, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 273, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 274, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 275, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 290, column: 8, text: 'now != given' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 310, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 71, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 79, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 80, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 81, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 82, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 83, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 84, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 85, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 86, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 90, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 122, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 125, column: 8, text: 'holders == []' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 143, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 154, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 155, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 8, text: 'replicas == { self }' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 172, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 173, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 175, column: 15, text: 'order is Revise(_)' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 177, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 183, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 195, column: 10, text: 'not older(stored, one.revision)' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 197, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 36, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 40, column: 8, text: 'shared < revision().epoch' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 8, text: 'foreign' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 15, text: 'given != before' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 10, text: 'conflict' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 55, column: 8, text: 'discarded != []' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 58, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 61, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 65, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 49, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 50, column: 5, text: 'heirs := now', field: 'heirs' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 55, column: 5, text: 'isWitness := false', field: 'isWitness' },
+  /* 97 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 77, column: 8, text: 'self in strangers' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 81, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 92, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 94, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 95, column: 7, text: 'lacksState := false', field: 'lacksState' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 15, text: 'heirs != {}' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'writable and staying != {}' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'authority() != before' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 111, column: 15, text: 'hasShrunk' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'mayAct() != hadIt' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'writable' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 19, text: 'lacksState := false', field: 'lacksState' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 119, column: 8, text: 'mayAct() and not isLeaving' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 119, column: 37, text: 'isWitness := true', field: 'isWitness' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 121, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 121, column: 70, text: 'isWitness := false', field: 'isWitness' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'lacksState := false', field: 'lacksState' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
+  /* 121 */ { kind: 'assign', file, line: 211, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 122 */ { kind: 'if', file, line: 213, column: 8, text: 'phase == Accepting' },
+  /* 123 */ { kind: 'when', file, line: 314, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 124 */ { kind: 'assign', file, line: 316, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 125 */ { kind: 'when', file, line: 319, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 126 */ { kind: 'if', file, line: 321, column: 8, text: 'revision().ring.seq == 0' },
+  /* 127 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 128 */ { kind: 'if', file, line: 356, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 129 */ { kind: 'assign', file, line: 356, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 130 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
+  /* 131 */ { kind: 'where', file, line: 364, column: 38, text: 'not granted' },
+  /* 132 */ { kind: 'if', file, line: 365, column: 15, text: 'allowed' },
+  /* 133 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
+  /* 134 */ { kind: 'if', file, line: 368, column: 8, text: 'allowed' },
+  /* 135 */ { kind: 'when', file, line: 369, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 136 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 137 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 138 */ { kind: 'if', file, line: 372, column: 8, text: 'order is Revise(_)' },
+  /* 139 */ { kind: 'assign', file, line: 372, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 140 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 141 */ { kind: 'if', file, line: 376, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 142 */ { kind: 'if', file, line: 380, column: 8, text: 'not allowed' },
+  /* 143 */ { kind: 'if', file, line: 386, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 144 */ { kind: 'if', file, line: 391, column: 8, text: 'results == []' },
+  /* 145 */ { kind: 'if', file, line: 395, column: 8, text: 'edit.content == Unchanged' },
+  /* 146 */ { kind: 'if', file, line: 398, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 147 */ { kind: 'if', file, line: 401, column: 8, text: 'edit.resolves' },
+  /* 148 */ { kind: 'when', file, line: 418, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 149 */ { kind: 'when', file, line: 426, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 150 */ { kind: 'assign', file, line: 427, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 151 */ { kind: 'if', file, line: 432, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 152 */ { kind: 'if', file, line: 440, column: 8, text: 'decided and not done' },
+  /* 153 */ { kind: 'where', file, line: 442, column: 24, text: 'done and made.epoch > 0' },
+  /* 154 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 155 */ { kind: 'assign', file, line: 463, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 156 */ { kind: 'assign', file, line: 464, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 78, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 238, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 65, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 181 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 183 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 188 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 189 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 190 */ { kind: 'when', file, line: 189, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 191 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 192 */ { kind: 'assign', file, line: 191, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 193 */ { kind: 'when', file, line: 195, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 194 */ { kind: 'assign', file, line: 196, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 195 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 196 */ { kind: 'assign', file, line: 218, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 197 */ { kind: 'assign', file, line: 220, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 198 */ { kind: 'assign', file, line: 221, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 199 */ { kind: 'assign', file, line: 222, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 200 */ { kind: 'assign', file, line: 223, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 201 */ { kind: 'assign', file, line: 224, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 202 */ { kind: 'assign', file, line: 225, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 203 */ { kind: 'assign', file, line: 226, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 204 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 205 */ { kind: 'assign', file, line: 228, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 206 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
+  /* 207 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 208 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 209 */ { kind: 'if', file, line: 241, column: 8, text: 'diskCondition != Healthy' },
+  /* 210 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
+  /* 211 */ { kind: 'where', file, line: 253, column: 37, text: 'ring == synced' },
+  /* 212 */ { kind: 'assign', file, line: 253, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 213 */ { kind: 'where', file, line: 254, column: 59, text: 'ring == synced' },
+  /* 214 */ { kind: 'assign', file, line: 255, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 215 */ { kind: 'when', file, line: 256, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 216 */ { kind: 'assign', file, line: 257, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 217 */ { kind: 'when', file, line: 258, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 218 */ { kind: 'if', file, line: 261, column: 12, text: 'admitted and allHaveIt()' },
+  /* 219 */ { kind: 'if', file, line: 263, column: 19, text: 'admitted and self == newest()' },
+  /* 220 */ { kind: 'assign', file, line: 266, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 221 */ { kind: 'where', file, line: 268, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 222 */ { kind: 'where', file, line: 274, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 223 */ { kind: 'where', file, line: 278, column: 38, text: 'ring == synced and wantsCib' },
+  /* 224 */ { kind: 'assign', file, line: 279, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 225 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
+  /* 226 */ { kind: 'assign', file, line: 283, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 227 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced' },
+  /* 228 */ { kind: 'where', file, line: 285, column: 39, text: 'ring == synced' },
+  /* 229 */ { kind: 'assign', file, line: 285, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 230 */ { kind: 'where', file, line: 286, column: 36, text: 'ring == synced' },
+  /* 231 */ { kind: 'assign', file, line: 286, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 232 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 233 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 234 */ { kind: 'where', file, line: 289, column: 44, text: 'phase == Accepting' },
+  /* 235 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 236 */ { kind: 'where', file, line: 291, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 237 */ { kind: 'where', file, line: 292, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 238 */ { kind: 'where', file, line: 293, column: 40, text: 'ring == synced' },
+  /* 239 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
+  /* 240 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 241 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
+  /* 242 */ { kind: 'if', file, line: 308, column: 8, text: 'writable' },
+  /* 243 */ { kind: 'assign', file, line: 308, column: 19, text: 'served := true', field: 'served' },
+  /* 244 */ { kind: 'when', file, line: 334, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 245 */ { kind: 'if', file, line: 335, column: 8, text: 'order == RequestShutdown' },
+  /* 246 */ { kind: 'assign', file, line: 336, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 247 */ { kind: 'assign', file, line: 337, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 248 */ { kind: 'if', file, line: 338, column: 10, text: 'wantsCib' },
+  /* 249 */ { kind: 'if', file, line: 340, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 250 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 251 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Accepting' },
+  /* 252 */ { kind: 'if', file, line: 346, column: 50, text: 'isPerishable(order)' },
+  /* 253 */ { kind: 'assign', file, line: 351, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {

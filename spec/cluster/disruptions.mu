@@ -208,6 +208,8 @@ monitor NoNeedlessDisruption {
     calls: map<Node, map<Node, bool>> = {}
     /// The nodes whose latest request is for unfencing.
     unfencing: set<Node> = {}
+    /// Those whose latest request is for `off`, which a reboot does not answer.
+    dueOff: set<Node> = {}
   }
 
   on ConditionChanged(machine, instance, condition) at node {
@@ -276,6 +278,7 @@ monitor NoNeedlessDisruption {
   on FencingOrdered(node: target) at node { suspect({ target }) }
   on FencingWanted(node: target, request) at node {
     unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }
+    dueOff := if request.action == "off" then dueOff + { target } else dueOff - { target }
   }
   /// An attempt begins with this query.
   on QueryTopology(node: target) at node {
@@ -289,7 +292,7 @@ monitor NoNeedlessDisruption {
   }
   on FenceAgentResult(node: target, done) at node {
     when get(calls, node) is Some(targets) and target in targets else "the call was no reboot"
-    if done and targets[target] {
+    if done and targets[target] and target not in dueOff {
       suspects := suspects - { target }
       rebooted := rebooted + { target }
     }

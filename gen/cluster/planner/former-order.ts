@@ -23,10 +23,20 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import { migratable, withoutMigrationOf } from '../../cluster/migration.ts'
+import { nodeHistoryOf } from '../../cluster/outcomes.ts'
+import { isOnline } from '../../cluster/peers.ts'
 import { closureOf, lowerings } from '../../cluster/planner/stop-order.ts'
 import { type Step, agentActionOf, probedResource, withPredecessors, withSuccessors } from '../../cluster/steps.ts'
-import { type Cib, type Deletion, type Lowering, deletionsIn } from '../../policy/cib.ts'
-import { taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop } from '../../policy/ocf.ts'
+import { type Cib, type Deletion, type Lowering, type NodeEntry, deletionsIn } from '../../policy/cib.ts'
+import {
+  statusPending,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import type { Resource, SchedulerState } from '../../policy/state.ts'
 
 /**
@@ -40,7 +50,12 @@ const { itemAt, valueAt } = partialOps(file)
 
 const Lowering$ = maker<Lowering>('name', 'task')
 
-export function inFormerOrder(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
+/** `replica` has the probes in flight, which the scheduler does not see. */
+export function inFormerOrder(
+  steps: SortedMap<number, Step>,
+  work: SchedulerState,
+  replica: Cib,
+): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   for (const deletion of deletionsIn(work.cib).items) {
     const due = loweringsIn(steps2, work)
@@ -58,13 +73,17 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: SchedulerSta
       probes,
       activationsOf(steps2, union(created, deletion.deferred)),
     )
-    if (size(stuck) !== 0) {
+    const awaited = union(
+      setOf<string>(stuck.items.map(r2 => r2.name)),
+      intersect(beingProbed(replica), keysOf(deletion.operations)),
+    )
+    if (size(awaited) !== 0) {
       const orphans = setOf<string>(
-        work.top.items.filter(r2 => itemAt(work.resources, r2, '23:70').removed).map(
-          r2 => itemAt(work.resources, r2, '23:23').name
+        work.top.items.filter(r3 => itemAt(work.resources, r3, '27:70').removed).map(
+          r3 => itemAt(work.resources, r3, '27:23').name
         ),
       )
-      const blocked = lowerings(setOf<string>(stuck.items.map(r3 => r3.name)), taskStop)
+      const blocked = lowerings(awaited, taskStop)
       const held = only(
         keysOf(due),
         one2 => has(orphans, one2.name) && meets(closureOf(deletion.awaits, setOf<Lowering>([one2])), blocked),
@@ -76,6 +95,21 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: SchedulerSta
     }
   }
   return steps2
+}
+
+/**
+ * The resources with a probe in flight on a member. That of a deleted resource belongs to no plan, so its result brings a new one.
+ */
+export function beingProbed(cib: Cib): SortedSet<string> {
+  let names: SortedSet<string> = emptySet<string>()
+  for (const node of cib.nodes.items.filter(n => isOnline(n))) {
+    for (const h of nodeHistoryOf(node).histories.items) {
+      if (h.outcomes.items.some(o => o.task === taskMonitor && o.interval === 0 && o.status === statusPending)) {
+        names = union(names, setOf<string>([h.name]))
+      }
+    }
+  }
+  return names
 }
 
 /**
@@ -106,12 +140,12 @@ export function loweringsIn(
 ): SortedMap<Lowering, SortedSet<number>> {
   let all: SortedMap<Lowering, SortedSet<number>> = emptyMap<Lowering, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
-    const action = itemAt(work.actions, s.action, '58:18')
+    const action = itemAt(work.actions, s.action, '75:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' || action.task === 'Demote') {
-          const one = Lowering$({ name: itemAt(work.resources, r, '60:32').name, task: agentActionOf(action.task) })
+          const one = Lowering$({ name: itemAt(work.resources, r, '77:32').name, task: agentActionOf(action.task) })
           all = put(all, one, union(get(all, one) ?? emptySet<number>(), setOf<number>([id])))
           break matched
         }
@@ -164,7 +198,7 @@ export function orderLowerings(
   let steps2: SortedMap<number, Step> = steps
   const passing = dropKeys(awaits, deleted)
   for (const [one, ids] of pairs(keepKeys(due, keysOf(awaits)))) {
-    const reached = without(closureOf(passing, valueAt(awaits, one, '93:38')), setOf<Lowering>([one]))
+    const reached = without(closureOf(passing, valueAt(awaits, one, '110:38')), setOf<Lowering>([one]))
     const earlier = has(deleted, one)
       ? union(idsOf(due, reached), probesOf(steps2, setOf<string>(reached.items.map(m => m.name))))
       : idsOf(due, intersect(reached, deleted))
@@ -172,8 +206,8 @@ export function orderLowerings(
       steps2 = put(
         steps2,
         id,
-        alter(valueAt(steps2, id, '98:7'), {
-          after: union(valueAt(steps2, id, '98:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
+        alter(valueAt(steps2, id, '115:7'), {
+          after: union(valueAt(steps2, id, '115:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
         }),
       )
     }
@@ -210,14 +244,14 @@ export function orderSuccessors(
     steps2 = put(
       steps2,
       id,
-      alter(valueAt(steps2, id, '111:46'), { after: without(valueAt(steps2, id, '111:65').after, probes) }),
+      alter(valueAt(steps2, id, '128:46'), { after: without(valueAt(steps2, id, '128:65').after, probes) }),
     )
   }
   for (const id2 of without(union(probes, activations), withPredecessors(steps2, stops)).items) {
     steps2 = put(
       steps2,
       id2,
-      alter(valueAt(steps2, id2, '113:5'), { after: union(valueAt(steps2, id2, '113:24').after, stops) }),
+      alter(valueAt(steps2, id2, '130:5'), { after: union(valueAt(steps2, id2, '130:24').after, stops) }),
     )
   }
   return steps2
@@ -226,16 +260,16 @@ export function orderSuccessors(
 /** The deleted resources that stay active in this transition. */
 export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: SchedulerState): List<Resource> {
   const stopping = setOf<number | null>(
-    steps.values.filter(s => itemAt(work.actions, s.action, '119:76').task === 'Stop').map(
-      s => itemAt(work.actions, s.action, '119:20').resource
+    steps.values.filter(s => itemAt(work.actions, s.action, '136:76').task === 'Stop').map(
+      s => itemAt(work.actions, s.action, '136:20').resource
     ),
   )
   return new List<Resource>(
     work.top.items.filter(
-      r => has(deletion.operations, itemAt(work.resources, r, '123:11').name) &&
-        size(itemAt(work.resources, r, '123:61').active) !== 0 &&
+      r => has(deletion.operations, itemAt(work.resources, r, '140:11').name) &&
+        size(itemAt(work.resources, r, '140:61').active) !== 0 &&
         !has(stopping, r)
-    ).map(r => itemAt(work.resources, r, '121:5')),
+    ).map(r => itemAt(work.resources, r, '138:5')),
   )
 }
 

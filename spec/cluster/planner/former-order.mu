@@ -3,13 +3,16 @@
 /// It adds no action, so a resource that only depended on a deleted one keeps running.
 
 use policy/cib: Cib, Deletion, Lowering, deletionsIn
-use policy/ocf: taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop
+use policy/ocf: statusPending, taskMigrateTo, taskMonitor, taskPromote, taskReloadAgent, taskStart, taskStop
 use policy/state: Resource, SchedulerState
 use cluster/migration: migratable, withoutMigrationOf
+use cluster/peers: isOnline
+use cluster/outcomes: nodeHistoryOf
 use cluster/planner/stop-order: Relation, closureOf, lowerings
 use cluster/steps: Step, agentActionOf, probedResource, withPredecessors, withSuccessors
 
-fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState) {
+/// `replica` has the probes in flight, which the scheduler does not see.
+fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState, replica: Cib) {
   for deletion in deletionsIn(work.cib) {
     let due = loweringsIn(steps, work)
     let deleted = { one for one in keys(due) where one.name in deletion.operations }
@@ -18,10 +21,11 @@ fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState) {
     let stuck = unstopped(deletion, steps, work)
     orderLowerings(steps, deletion.awaits, due, deleted)
     orderSuccessors(steps, idsOf(due, deleted), probes, activationsOf(steps, created + deletion.deferred))
-    if stuck != [] {
+    let awaited = { r.name for r in stuck } + beingProbed(replica) & keys(deletion.operations)
+    if awaited != {} {
       // A file system stays mounted below a service that does not stop, also if a later change has deleted it.
       let orphans = { work.resources[r].name for r in work.top where work.resources[r].removed }
-      let blocked = lowerings({ r.name for r in stuck }, taskStop)
+      let blocked = lowerings(awaited, taskStop)
       let held = {
         one
         for one in keys(due)
@@ -34,6 +38,19 @@ fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState) {
       steps := steps - probes - withSuccessors(steps, activationsOf(steps, created))
     }
   }
+}
+
+/// The resources with a probe in flight on a member. That of a deleted resource belongs to no plan, so its result brings a new one.
+fn beingProbed(cib: Cib): set<text> {
+  var names: set<text> = {}
+  for node in [n for n in cib.nodes where isOnline(n)] {
+    for h in nodeHistoryOf(node).histories {
+      if exists o in h.entries: o.task == taskMonitor and o.interval == 0 and o.status == statusPending {
+        names := names + { h.name }
+      }
+    }
+  }
+  return names
 }
 
 /// A deleted resource stops after its former dependents, and before its successors start. A dependent that migrated would stop only

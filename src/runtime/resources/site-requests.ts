@@ -23,7 +23,8 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       const partition = {
         members: decided.members.items,
         configured: members().map(one => one.id),
-        quorate: decided.quorate,
+        // As for the controller, a partition that may lack changes has no quorum, so its site gives way to one that can act.
+        quorate: decided.quorate && controller.ringVerdict.hasNewest,
         fencing,
         needsQuorum: policy !== 'Ignore',
         maintenance,

@@ -3,7 +3,8 @@ import { predict } from '../../advise/cib/dry-run/predict.ts'
 import { factsOf } from './cib.ts'
 import { type Run, runSchedule, type Trial } from './run.ts'
 import { shippedSpec } from './spec.ts'
-import { keptRun } from './testing/kept-run.ts'
+import { keptRun, keptTrial } from './testing/kept-run.ts'
+import { mutant, play } from './testing/play.ts'
 
 const spec = await shippedSpec()
 
@@ -157,4 +158,22 @@ test.each([
   const { violation, log } = await replay(name, 'shrunk')
   expect(violation).toBeUndefined()
   expect(log).toContain(line)
+})
+
+test('a deleted resource does not stop while its former dependent is being probed', async () => {
+  const hasty = await mutant('Controller', ' + beingProbed(replica) & keys(deletion.operations)', '')
+  expect((await play(keptTrial('deleted-during-probe', spec))).property).toBeUndefined()
+  expect((await play(keptTrial('deleted-during-probe', hasty))).property).toBe('stopsInOrder')
+})
+
+test('a site that waits for a newer CIB leaves the ticket to the other one', async () => {
+  const { violation, log } = await replay('site-lacks-changes', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a1: This partition waits for a2.*b1: \[shop is promoted\]/s)
+})
+
+test('a folder with the old nodelist does not vouch for a machine that another file has replaced', async () => {
+  const trusting = await mutant('Replicator', 'namings[n].file.names))', 'names))')
+  expect((await play(keptTrial('replaced-beside-old-file', spec))).property).toBeUndefined()
+  expect((await play(keptTrial('replaced-beside-old-file', trusting))).property).toBe('once')
 })

@@ -24,7 +24,8 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
   /** The machines whose disks have the last acknowledged change. */
   const copies = new Map<Site, Set<Machine>>()
   const founders = new Map<Site, InForce['ring']>()
-  const [witnesses, forgetful] = [new WeakSet<Process>(), new Set<Machine>()]
+  // A folder that has never had the CIB cannot be told from one that was lost.
+  const [witnesses, forgetful] = [new WeakSet<Process>(), new Set(world.machines)]
 
   function excuse(site: Site, why: string): void {
     if (excused.has(site)) return

@@ -51,8 +51,8 @@ function checkerOf(root: Element, agents: Agents): (one: CibObject) => Promise<M
     const missing = await agents.whyUnusable(agent)
     if (missing !== undefined) return [{ at: one, message: `${idOf(one)}: ${missing}` }]
     const metadata = /^(?:systemd|lsb|service):/.test(agent) ? { parameters: [] } : await agents.metadataOf(agent)
-    // The metadata of a Linux-HA plugin is that of the fence agent which replaces it.
-    if (!metadata || /^stonith:(?!fence_)/.test(agent)) return []
+    // The metadata of these plugins is that of the fence agent which replaces them.
+    if (!metadata || /^stonith:(?:null|external\/sbd)$/.test(agent)) return []
     const given = [...lineage(one), ...template].flatMap(holder => parametersOf(document, holder))
     const all = [
       ...unknownParameters(parametersOf(document, one), agent, metadata),
