@@ -12,6 +12,7 @@ function editing(name: 'replace' | 'patch' | 'rollback', verb: Verb): Verb {
     .option('--if-epoch <n>', 'refuse the change unless the CIB has this epoch', wholeNumber)
     .option('--force', 'accept unknown agents and parameters, and skip the version check unless --if-epoch is given')
     .option('--no-stop', 'delete unmanaged and blocked resources too')
+    .option('--allow-delete', 'delete what the new configuration lacks without asking')
     .option('--message <text>', 'describe the change for the history')
   return onNode(refusingIdleTimeout(forAnyChange(complete)), xml, name)
 }
@@ -52,9 +53,11 @@ export const cib: Noun = new Noun('cib', 'show or change the configuration of a 
     ),
     editing(
       'rollback',
-      new Verb('rollback', 'restore an earlier configuration, as a new change', 'muster cib rollback 41 --wait')
-        .argument('<epoch>', '', wholeNumber)
-        .option('--allow-delete', 'delete what that configuration lacks without asking'),
+      new Verb(
+        'rollback',
+        'restore an earlier configuration, as a new change',
+        'muster cib rollback 41 --wait',
+      ).argument('<epoch>', '', wholeNumber),
     ),
   ],
 })

@@ -6,6 +6,7 @@ import type { TransientAttribute } from '../../runtime/resources/attributes.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { type Change, type ChangeResult, type CibChange, cibChange, requireQuorum, wasDisconnected } from './change.ts'
+import { fencedText, watchFencing } from './fenced.ts'
 import { membersIn, stranded, vacated } from './goals.ts'
 
 // The actions on resources and nodes that are more than one edit of the CIB.
@@ -55,11 +56,14 @@ export function stopAll(timeout: number): CibChange {
     hint: `When the nodes run again, start the resources with: ${toResume}`,
     make: async node => {
       await node({ do: 'resources-stop-all', dryRun: true })
+      const fencedSince = await watchFencing(node)
       const made = await stopping.make(node)
       try {
         await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs)
+        const warnings = (await fencedSince()).map(fencedText)
+        for (const line of warnings) process.stderr.write(`warning: ${line}\n`)
         await node({ do: 'resources-stop-all' })
-        return made
+        return warnings.length > 0 ? { ...made, warnings: [...(made.warnings ?? []), ...warnings] } : made
       } catch (error) {
         if (!(error instanceof Refusal)) throw error
         throw new Refusal(`${error.message}. The resources stay stopped until: ${toResume}`, error.code)

@@ -160,7 +160,8 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
   const start = options.wait ? await startOf(node) : undefined
   const made = await change.make(node)
   if (change.revised && !options.json) process.stdout.write(revisedText(change.revised, 'made'))
-  const result = start && (await outcome(node, change, start, timeoutMsOf(options)))
+  const mustStop = 'stop' in options && options.stop === false ? [] : (change.revised?.deleted ?? [])
+  const result = start && (await outcome(node, change, start, timeoutMsOf(options), mustStop))
   const { changes = [], fenced = [], unmet = [], warnings = [] } = result ?? {}
   const lines = [
     ...fenced.map(name => `  * Fence   ${name}`),
@@ -204,6 +205,7 @@ async function outcome(
   change: Change,
   { before, fencedSince, changedSince }: Start,
   timeout: number,
+  mustStop: readonly string[],
 ): Promise<Outcome> {
   const expectsFencing = (name: string) =>
     change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
@@ -212,7 +214,12 @@ async function outcome(
     await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs)
     const after = await node<ResourcesStatus>({ do: 'resources' })
     const fenced = await fencedSince()
-    const unmet = [...unexpected(fenced), ...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
+    const unmet = [
+      ...unexpected(fenced),
+      ...(change.unmet?.(before, after) ?? []),
+      ...newFailures(before, after),
+      ...leftOver(after, mustStop),
+    ]
     return {
       changes: await changedSince(after),
       fenced,
@@ -231,6 +238,12 @@ async function outcome(
     const advice = lost ? '. If this node was fenced, muster fence history on another node shows that' : ''
     return { changes: [], fenced, unmet: [...unexpected(fenced), error.message + advice], warnings: [] }
   }
+}
+
+function leftOver({ resources }: ResourcesStatus, deleted: readonly string[]): readonly string[] {
+  return resources.flatMap(({ name, on }) =>
+    deleted.includes(name) && on.length > 0 ? `${name} is deleted, but still active on ${on.join(', ')}` : [],
+  )
 }
 
 function newFailures(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {

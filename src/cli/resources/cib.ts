@@ -65,16 +65,16 @@ export async function replace(node: Ask, options: EditOptions, file: string): Pr
   const root = readXml(text, file).root as Element
   const epoch = options.ifEpoch ?? (options.force ? undefined : epochOf(root, file))
   const request = { do: 'cib-replace', cib: withoutStatus(text, root), ...editOf(options), epoch } as const
-  return edit(node, cibChange(request, inFile(file), 'checked'), options)
+  return edit(node, cibChange(request, inFile(file), 'checked'), forced(options))
 }
 
 export function patch(node: Ask, options: EditOptions, file: string): Promise<number> {
   const request = { do: 'cib-patch', patch: patchIn(file), force: options.force, ...editOf(options) } as const
-  return edit(node, cibChange(request, inFile(file)), options)
+  return edit(node, cibChange(request, inFile(file)), forced(options))
 }
 
 export function rollback(node: Ask, options: EditOptions, to: number): Promise<number> {
-  return edit(node, cibChange({ do: 'cib-rollback', to, ...editOf(options) }), options, true)
+  return edit(node, cibChange({ do: 'cib-rollback', to, ...editOf(options) }), options)
 }
 
 /** The fields that the requests of all three changes have. */
@@ -88,10 +88,15 @@ function editOf({ ifEpoch, message, force }: EditOptions): Edit {
   return { epoch: ifEpoch, summary: message, checkAgents: !force }
 }
 
+/** XML that is forced on the cluster is taken as it is. */
+function forced(options: EditOptions): EditOptions {
+  return options.force ? { ...options, allowDelete: true } : options
+}
+
 /** `--force` is also for a ring without a CIB, which has no status to show whether a deleted resource can stop. */
-async function edit(node: Ask, change: CibChange, given: EditOptions, needsConsent = false): Promise<number> {
+async function edit(node: Ask, change: CibChange, given: EditOptions): Promise<number> {
   const options = given.force ? { ...given, stop: false } : given
-  return (await import('./configure/revise.ts')).reviseOnNode(node, change, options, needsConsent)
+  return (await import('./configure/revise.ts')).reviseOnNode(node, change, options, true)
 }
 
 function inFile(file: string): (line: string, code?: ErrorCode) => string {

@@ -1,6 +1,6 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Request } from '../../../gen/cluster/fencer.ts'
-import { dependencies, dependents } from '../../../gen/cluster/ticket-loss.ts'
+import { dependencies, dependents, withoutTicket } from '../../../gen/cluster/ticket-loss.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
@@ -9,6 +9,8 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { outdatedNotes, rivalNotes } from './authority.ts'
 import { nameIn } from './cluster.ts'
 import { failedPlanNotes } from './failed-plans.ts'
+import { coverageNotes } from './fence-coverage.ts'
+import { type FencingEvent, fenceHistoryOf } from './fence-history.ts'
 import { wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { abridgedList } from './remote/dispatch.ts'
@@ -81,6 +83,7 @@ export function problemsOf(node: Node, state: NodeState, status: ShownStatus, lo
         unsharedFailures(controller, node.self).map(one => one.name),
       ),
       ...resourceTexts(status),
+      ...listed('Stopped, while a fenced node has not returned', stoppedAfterLoss(node, state, cluster.cib, status)),
       ...listed('Active without their tickets, perhaps beside another site', frozenIn(cluster.cib, status)),
     ],
     disk: [...disks].flatMap(([id, condition]) =>
@@ -131,6 +134,7 @@ function fencingTexts(
       nodes.flatMap(one => (one.is === 'unclean' ? one.name : [])),
     ),
     ...fencingFailures(node, state),
+    ...(resources.some(one => one.on.length > 0) ? coverageNotes(node, state, replica.cluster, resources) : []),
     ...(fencing && !devices && resources.some(one => !one.disabled) ? [noDeviceText] : []),
   ]
 }
@@ -161,6 +165,24 @@ function resourceTexts({ resources }: ShownStatus): readonly string[] {
       names(hasFailed.filter(one => one.promotable && one.on.length > 0 && !one.promoted)),
     ),
   ]
+}
+
+/** Such a resource has no failure of its own, but may have had no other node to run on. */
+function stoppedAfterLoss(
+  node: Node,
+  state: NodeState,
+  cib: Cib,
+  { nodes, resources }: ShownStatus,
+): readonly string[] {
+  const offline = nodes.flatMap(one => (one.is === 'offline' ? one.name : []))
+  const isLoss = ({ target, action, status }: FencingEvent): boolean =>
+    offline.includes(target) && action !== 'on' && status === 'success'
+  if (offline.length === 0 || optionsOf(cib).stopAll || !fenceHistoryOf(node, state).some(isLoss)) return []
+  const waiting = withoutTicket(cib)
+  return resources.flatMap(({ name, agent, on, doing, disabled, removed, failures }) => {
+    const isExplained = disabled || removed || failures.length > 0 || waiting.has(name) || agent.startsWith('stonith:')
+    return on.length + doing.length === 0 && !isExplained ? name : []
+  })
 }
 
 function frozenIn(cib: Cib, { resources }: ShownStatus): readonly string[] {

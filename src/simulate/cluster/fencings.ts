@@ -83,6 +83,8 @@ export function watchFencings(world: World): void {
     }
     if (present.some(knows))
       violate(world, 'oneFencingPerLoss', `${process.machine.name} fences ${target.name} again for the same loss`)
+    // A report that came on this ring has not counted, so the fencing stays due until it succeeds again.
+    for (const one of present) one.fencedOn.delete(node)
   }
 
   const handlers: Readonly<Record<string, (process: Process, signal: never) => void>> = {
