@@ -9,6 +9,7 @@ import {
   emptyMap,
   emptySet,
   has,
+  indices,
   intersect,
   keepKeys,
   keysOf,
@@ -543,6 +544,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
       ['a stop ends the last effect of a cleared failure', endsClearedFailure(steps, work.cib)],
       ['a fencing ends the effects of a failure', fencesAwayFailure(steps, work)],
       ['a broken migration holds up a reload or a start', endsBrokenMigration(steps, work)],
+      ['a stop holds up the start that is to follow it', omitsStartAfterStop(steps, work)],
       [
         'a probe will bring a failure back into view',
         hidesFailure(plan.cluster.cib) && steps.values.some(s => probedResource(s) !== null),
@@ -550,6 +552,29 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
     ],
   )
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
+}
+
+/**
+ * The scheduler leaves a runnable start out of its graph if a pseudo-action before it cannot run. That happens to the end of a group's
+ * stop if a member is unmanaged. The next graph has no such stop.
+ */
+export function omitsStartAfterStop(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
+  const stopped = setOf<number | null>(
+    pairs(steps).filter(
+      ([id, s]) => id >= 0 && s.deed.kind === 'Runs' && itemAt(work.actions, s.action, '314:59').task === 'Stop'
+    ).map(([id, s]) => itemAt(work.actions, s.action, '312:5').resource),
+  )
+  if (size(stopped) === 0) {
+    return false
+  }
+  const taken = setOf<number>(steps.values.map(s2 => s2.action))
+  return indices(work.actions).items.some(
+    i => itemAt(work.actions, i, '320:7').task === 'Start' &&
+      itemAt(work.actions, i, '321:13').runnable &&
+      !itemAt(work.actions, i, '322:17').optional &&
+      has(stopped, itemAt(work.actions, i, '323:13').resource) &&
+      !has(taken, i)
+  )
 }
 
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {

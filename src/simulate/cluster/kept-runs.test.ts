@@ -177,3 +177,9 @@ test('a folder with the old nodelist does not vouch for a machine that another f
   expect((await play(keptTrial('replaced-beside-old-file', spec))).property).toBeUndefined()
   expect((await play(keptTrial('replaced-beside-old-file', trusting))).property).toBe('once')
 })
+
+test('members of a group start at once after a stop beside an unmanaged member', async () => {
+  const idle = await mutant('Controller', ': omitsStartAfterStop(steps, work),', ': false,')
+  expect((await play(keptTrial('start-left-out', spec))).property).toBeUndefined()
+  expect((await play(keptTrial('start-left-out', idle))).property).toBe('recovers')
+})
