@@ -559,21 +559,22 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
  * stop if a member is unmanaged. The next graph has no such stop.
  */
 export function omitsStartAfterStop(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
+  const executed = setOf<number>(steps.values.filter(s => s.deed.kind === 'Runs').map(s => s.action))
   const stopped = setOf<number | null>(
-    pairs(steps).filter(
-      ([id, s]) => id >= 0 && s.deed.kind === 'Runs' && itemAt(work.actions, s.action, '314:59').task === 'Stop'
-    ).map(([id, s]) => itemAt(work.actions, s.action, '312:5').resource),
+    indices(work.actions).items.filter(i => has(executed, i) && itemAt(work.actions, i, '315:29').task === 'Stop').map(
+      i => itemAt(work.actions, i, '313:5').resource
+    ),
   )
   if (size(stopped) === 0) {
     return false
   }
   const taken = setOf<number>(steps.values.map(s2 => s2.action))
   return indices(work.actions).items.some(
-    i => itemAt(work.actions, i, '320:7').task === 'Start' &&
-      itemAt(work.actions, i, '321:13').runnable &&
-      !itemAt(work.actions, i, '322:17').optional &&
-      has(stopped, itemAt(work.actions, i, '323:13').resource) &&
-      !has(taken, i)
+    i2 => itemAt(work.actions, i2, '321:7').task === 'Start' &&
+      itemAt(work.actions, i2, '322:13').runnable &&
+      !itemAt(work.actions, i2, '323:17').optional &&
+      has(stopped, itemAt(work.actions, i2, '324:13').resource) &&
+      !has(taken, i2)
   )
 }
 
