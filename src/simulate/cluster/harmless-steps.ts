@@ -38,6 +38,7 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
   /** When each site last had a fault of its own, and last lacked what it needs to renew a lease. */
   const [disturbedAt, outvotedAt] = [new Map<Site, number>(), new Map<Site, number>()]
   const firstMembers = new Map<Site | undefined, number>()
+  const restarted = new Set<Site>()
   let [isByHand, releasedAt] = [false, Number.NEGATIVE_INFINITY]
 
   function sample(): void {
@@ -51,7 +52,9 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
   function stepAt(site: Site): TicketStep | undefined {
     const startedAt = firstMembers.get(site) ?? Number.NEGATIVE_INFINITY
     const isCalmFor = (ms: number, since: Map<Site, number>): boolean => now() - (since.get(site) ?? 0) > ms
-    if (now() - startedAt < reactionTime) return isCalmFor(reactionTime, disturbedAt) ? 'first-member' : undefined
+    // A later start of that member is another step.
+    if (now() - startedAt < reactionTime && !restarted.has(site))
+      return isCalmFor(reactionTime, disturbedAt) ? 'first-member' : undefined
     const lease = (ticket?.expire ?? 0) + reactionTime
     const isEdited = world.wantedBoothFile !== undefined && now() - releasedAt > 2 * lease
     return isEdited && isCalmFor(lease, outvotedAt) ? 'edit-members' : undefined
@@ -84,7 +87,10 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
     },
     started: ({ machine: { site }, unit }) => {
       if (unit === 'booth' && isByHand && !firstMembers.has(site)) firstMembers.set(site, now())
-      else if (unit === 'booth' && site) outvotedAt.set(site, now())
+      else if (unit === 'booth' && site) {
+        outvotedAt.set(site, now())
+        if (firstMembers.has(site)) restarted.add(site)
+      }
     },
     handlerFor: (process, kind) => {
       if (kind === 'Execute') return signal => execute(process, signal as Execute)

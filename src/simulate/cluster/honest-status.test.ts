@@ -66,3 +66,16 @@ test.each([
 ])('a problem of the kind %s is reported', async (kind, setup, faults, time) => {
   expect((await said(setup, faults, [time]))[0].kinds).toContain(kind)
 })
+
+test('a service that is lost with its only node is a problem until that node returns', async () => {
+  const pinned = pair()
+  pinned.sites[0].cib = pinned.sites[0].cib.replace('node="a2" score="10"', 'node="a1" score="-INFINITY"')
+  const faults = [fault(20_000, 'power-off', 'a2', 60_000), fault(110_000, 'conditional-edit', 'a1', 0)]
+  const answers = await said(pinned, faults, [18_000, 60_000, 100_000])
+  expect(answers.map(one => one.kinds)).toEqual([[], ['resource'], []])
+})
+
+test('a node that no device covers is a problem while resources run', async () => {
+  const [answer] = await said(pair({ hosts: 'a1' }), [fault(20_000, 'conditional-edit', 'a1', 0)], [18_000])
+  expect(answer.kinds).toEqual(['fencing'])
+})

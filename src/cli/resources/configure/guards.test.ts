@@ -89,3 +89,13 @@ test('a ticket constraint goes only with consent, and a resource that freezes wi
   await done('constraint delete needs --allow-delete --wait')
   await done('resource status')
 })
+
+test('XML deletes nothing unless it is allowed to, and --wait fails while a deleted resource is active', async () => {
+  await done('resource status --wait')
+  const emptied = (await done('cib export --no-status'))
+    .replace(/<resources>.*<\/resources>/s, '<resources/>')
+    .replace('value="false"', 'value="true"')
+  await refused(`cib replace ${saved(emptied)}`, 'this would delete web')
+  const { status, stderr } = await typed(`cib replace ${saved(emptied)} --allow-delete --wait`)
+  expect([status, stderr]).toEqual([3, expect.stringContaining('web is deleted, but still active on alpha')])
+})
