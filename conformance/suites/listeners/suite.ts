@@ -14,8 +14,10 @@ import { TestCluster } from './cluster.ts'
 import { bursts, type Listener, listeners } from './layout.ts'
 
 const suite = 'listeners'
+/** V8 lets the young generation of a node that carries traffic grow to this size. */
+const youngMb = 64
 /** Under the long bursts of a nightly run the heap grows further before it levels off. */
-const maxGrowthMb = process.env.MUSTER_NIGHTLY ? 80 : 50
+const maxGrowthMb = youngMb + (process.env.MUSTER_NIGHTLY ? 48 : 18)
 const maxDescriptors = 1000
 
 interface Run {

@@ -127,6 +127,8 @@ export function commandScenarios(
         await type('fence confirm beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
         await type('fence confirm beta --wait')
         await type('resource status', {
+          // The only device is disabled.
+          code: 1,
           prints: [
             /OFFLINE: \[ beta \]/,
             ...(command ? [/slow is held stopped by a restart.*resource enable slow/] : []),
