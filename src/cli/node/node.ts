@@ -41,7 +41,6 @@ import type { NodeOptions } from './options.ts'
 import { sharedName, unenforcedGuard } from './refusals.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { satellitesOf } from './satellites.ts'
-import { optimiseForTraffic } from './v8-tuning.ts'
 import { watchdogOf } from './watchdog.ts'
 import { wireOf } from './wire.ts'
 
@@ -244,7 +243,6 @@ async function liveOptions(
     folder,
     seed: options.seed ?? Date.now() % 2 ** 32,
     log,
-    observer: optimiseForTraffic,
     names: first.nodes.names,
     configuration: reloadableConfiguration({
       first,
