@@ -1,6 +1,7 @@
 import { departuresOf } from '../core/deployed.ts'
 import type { Condition } from '../emit/probes.ts'
 import { close } from '../explore/model/close.ts'
+import { isLive } from '../lang/temporal.ts'
 import type { TMachine, TModel, TProperty } from '../lang/typed.ts'
 import type { Source } from '../spec-loader/load.ts'
 import type { Baseline, Observed } from './baseline.ts'
@@ -66,8 +67,6 @@ const names = (all: readonly string[], except: readonly string[] = []): string[]
 const namesOf = (machines: readonly TMachine[]): string[] =>
   names(machines.map(one => one.decl.name.source ?? one.name))
 
-const isLiveness = ({ temporal }: TProperty): boolean => /eventually|leadsTo/i.test(temporal)
-
 /** A derived model turns a property off by making it `true`. */
 function activeIn({ properties }: TModel): TProperty[] {
   return properties.filter(one => one.temporal !== 'sometimes' && (one.goal ?? one.condition).kind !== 'literal')
@@ -75,12 +74,12 @@ function activeIn({ properties }: TModel): TProperty[] {
 
 /** The invariants and assertions that a check has evaluated, and the refinements of a search. */
 export function safetyOf({ check: { kind, model }, seen }: Observed): string[] {
-  const checked = activeIn(model).filter(one => (kind === 'search' ? !isLiveness(one) : one.temporal === 'always'))
+  const checked = activeIn(model).filter(one => (kind === 'search' ? !isLive(one) : one.temporal === 'always'))
   return [...checked.map(one => one.name), ...seen.asserted, ...(model.deadlock ? ['no deadlock'] : [])]
 }
 
 export function livenessOf({ check }: Observed): string[] {
-  return activeIn(check.model).flatMap(one => (isLiveness(one) ? [one.name] : []))
+  return activeIn(check.model).flatMap(one => (isLive(one) ? [one.name] : []))
 }
 
 export function rowOf(

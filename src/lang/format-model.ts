@@ -16,7 +16,8 @@ import type {
   WorldClause,
 } from './tree.ts'
 
-export function propertyDoc(trivia: Trivia, { temporal, severity, name, each, condition, goal }: PropertyDecl): Doc {
+export function propertyDoc(trivia: Trivia, property: PropertyDecl): Doc {
+  const { temporal, severity, name, each, condition, goal, deadline } = property
   const label: Doc = [
     `${temporal} `,
     severity ? `${severity} ` : '',
@@ -26,7 +27,9 @@ export function propertyDoc(trivia: Trivia, { temporal, severity, name, each, co
   ]
   if (!goal) return [label, hanging(trivia, condition)]
   const first = exprDoc(trivia, condition)
-  return group([label, indent(line, first, line, '~> ', exprDoc(trivia, goal))])
+  const second = exprDoc(trivia, goal)
+  const within: Doc = deadline ? [line, 'within ', exprDoc(trivia, deadline)] : ''
+  return group([label, indent(line, first, line, '~> ', second, within)])
 }
 
 export function modelPartDoc(trivia: Trivia, part: Exclude<ModelPart, PropertyDecl>): Doc {

@@ -97,10 +97,10 @@ property -> ("always" | "sometimes" | "eventually") severity:? word ":" expr
         {% d => documented(d, { kind: 'property', temporal: d[0][0].text, severity: d[1]?.[0].text, name: d[2], condition: d[4] }) %}
       | "eventually" severity:? word each ":" expr
         {% d => documented(d, { kind: 'property', temporal: 'eventually', severity: d[1]?.[0].text, name: d[2], each: d[3], condition: d[5] }) %}
-      | "always" "eventually" word each:? ":" expr
-        {% d => documented(d, { kind: 'property', temporal: 'always eventually', name: d[2], each: d[3] ?? undefined, condition: d[5] }) %}
-      | "leadsTo" word each:? ":" expr "~>" expr
-        {% d => documented(d, { kind: 'property', temporal: 'leadsTo', name: d[1], each: d[2] ?? undefined, condition: d[4], goal: d[6] }) %}
+      | ("always" "eventually" | "eventually" "always") word each:? ":" expr
+        {% d => documented(d, { kind: 'property', temporal: `${d[0][0].text} ${d[0][1].text}`, name: d[1], each: d[2] ?? undefined, condition: d[4] }) %}
+      | "leadsTo" word each:? ":" expr "~>" expr ("within" expr):?
+        {% d => documented(d, { kind: 'property', temporal: 'leadsTo', name: d[1], each: d[2] ?? undefined, condition: d[4], goal: d[6], deadline: maybe(d[7], 1) }) %}
 each -> "for" quantRange ("," quantRange):* {% d => list(d[1], d[2]) %}
 severity -> "error" | "warning" | "note"
 

@@ -34,6 +34,6 @@ export function losesWithinQueues({ world, properties }: TModel): boolean {
   return (
     world.transport === 'fifo' &&
     world.lossy > 0 &&
-    properties.some(one => readsMail(one.condition) || readsMail(one.goal))
+    properties.some(one => [one.condition, one.goal, one.deadline].some(readsMail))
   )
 }

@@ -357,8 +357,9 @@ export type Pattern =
   | (TreeNode & { readonly kind: 'textPattern'; readonly value: string })
   | (TreeNode & { readonly kind: 'boolPattern'; readonly value: boolean })
 
-/** `always eventually` means infinitely often. */
-export type Temporal = 'always' | 'sometimes' | 'leadsTo' | 'eventually' | 'always eventually' | 'refines'
+/** `always eventually` means infinitely often, and `eventually always` from some time on. */
+export type Liveness = 'leadsTo' | 'eventually' | 'always eventually' | 'eventually always'
+export type Temporal = 'always' | 'sometimes' | 'refines' | Liveness
 
 /** The severity of a violation, which affects only the report. */
 export type Severity = 'error' | 'warning' | 'note'
@@ -374,4 +375,6 @@ export interface PropertyDecl extends Documented {
   readonly condition: Expr
   /** `leadsTo name: condition ~> goal`. */
   readonly goal?: Expr
+  /** `… ~> goal within deadline`. */
+  readonly deadline?: Expr
 }

@@ -390,6 +390,8 @@ export interface TProperty {
   readonly source?: string
   readonly condition: TExpr
   readonly goal?: TExpr
+  /** The duration after `within`. It is evaluated when the goal becomes due, with the names that `for` binds. */
+  readonly deadline?: TExpr
   /**
    * `for n in nodes`. `condition` and `goal` are then both `exists` over these ranges, so that analyses see closed expressions. Their
    * bodies form the property that must hold for each binding.

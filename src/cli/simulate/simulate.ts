@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto'
 import { shellWord } from '../../core/shell.ts'
-import { isLive } from '../../explore/live/liveness.ts'
 import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel, ClosedProperty } from '../../explore/model/closed.ts'
@@ -10,6 +9,7 @@ import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../e
 import { clearProgress, ink } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { onRanks } from '../../explore-runner/mpi/on-ranks.ts'
+import { isLive } from '../../lang/temporal.ts'
 import { departuresText } from '../../report/check-text.ts'
 import { simulationJson, simulationText } from '../../report/simulation.ts'
 import { simulationRunsText } from '../../report/simulation-runs-text.ts'
@@ -117,7 +117,9 @@ async function simulate(targets: readonly string[], options: SimulateOptions, le
 
 /** A timed run has an end at which goals are due, and a walk has none. */
 function uncheckedIn({ properties, world }: ClosedModel): ClosedProperty[] {
-  return properties.filter(one => one.abstract || (isLive(one) && !world.running && one.text !== 'true'))
+  return properties.filter(
+    one => one.abstract || (isLive(one) && !(world.running && one.hasDeadline) && one.text !== 'true'),
+  )
 }
 
 function refusalsOf(model: ClosedModel, steer: boolean): readonly string[] {

@@ -19,6 +19,8 @@ import { valueCode } from './values.ts'
 
 const faults = /\b(?:DeliverAndKeep|Lose|Crash\w*|KillWithin|Reboot|Split|Cut|Pause)\b/
 
+const operators = { eventually: '<>', 'always eventually': '[]<>', 'eventually always': '<>[]' } as const
+
 /** Defines `Spec`: the fair behaviours. `actions` are the disjuncts of `Next`. */
 export function defineSpec(
   instance: ModelInstance,
@@ -117,7 +119,7 @@ export function temporalFormula(property: TProperty, scope: Scope, assumed: bool
     const part = (one: TExpr) => `(${oneLine(expr(bodyOf(one), inside))})`
     const formula = goal
       ? `${part(condition)} ~> ${part(goal)}`
-      : `${temporal === 'eventually' ? '<>' : '[]<>'}${part(condition)}`
+      : `${operators[temporal as keyof typeof operators]}${part(condition)}`
     return atom(assumed ? `(<>~WithinAssumed \\/ (${formula}))` : `(${formula})`)
   }
   return nest(0, scope)

@@ -11,8 +11,8 @@
  */
 
 import type { NodeState } from '../../core/stack.ts'
+import { isLive } from '../../lang/temporal.ts'
 import type { Built, Explicit, Reader } from '../live/explicit.ts'
-import { isLive } from '../live/liveness.ts'
 import type { View } from '../model/closed.ts'
 import { backingFor } from '../packed/backing.ts'
 import type { EngineOptions } from '../packed/engine.ts'

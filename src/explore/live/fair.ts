@@ -44,11 +44,16 @@ export function demandsOf(graph: Graph, states: Int32Array): Demand[] {
 /**
  * Finds a strongly connected subset of a component that a fair run can traverse for ever, if there is one. If an action is enabled in
  * all states of a set but never taken within it, no subset is fair either. If a strongly fair action is enabled in some states but
- * never taken, those states are removed and the components of the rest are examined.
+ * never taken, those states are removed and the components of the rest are examined. The subset has a `wanted` state.
  */
-export function fairPart(graph: Graph, component: Int32Array): Int32Array | undefined {
+export function fairPart(
+  graph: Graph,
+  component: Int32Array,
+  wanted: (state: number) => boolean = () => true,
+): Int32Array | undefined {
   const work = [component]
   for (let states = work.pop(); states; states = work.pop()) {
+    if (!states.some(wanted)) continue
     const size = states.length
     const starved = demandsOf(graph, states).filter(one => !one.taken)
     if (starved.some(one => one.states === size)) continue

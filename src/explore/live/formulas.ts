@@ -17,32 +17,36 @@ export function formulasOf(property: ClosedProperty, graph: Explicit): Instance[
   const kind = property.temporal as Formula['kind']
   const before = graph.reader(property)
   const after = property.goal ? graph.reader(property.goal) : before
-  const { each, evaluate, goal = property } = property
-  if (!each) {
+  const { isQuantified, hasDeadline, obligations, evaluate, goal = property } = property
+  if (!isQuantified && !hasDeadline) {
     const value = before(view => propertyValueOf(() => evaluate(view)))
     const formula = { kind, condition: (state: number) => value(state) === true, goal: predicate(after, goal.evaluate) }
     return (property.goal && firstBreach(graph, value)) ?? [formula]
   }
   const instances = new Map<string, Obligation>()
   const dueIn = before(view => {
-    const keys = new Set<string>()
+    const deadlines = new Map<string, number>()
     const breach = propertyValueOf(() => {
-      for (const one of each(view)) {
-        keys.add(one.key)
+      for (const one of obligations?.(view) ?? []) {
+        deadlines.set(one.key, one.within(view))
         if (!instances.has(one.key)) instances.set(one.key, one)
       }
       return true
     })
-    return typeof breach === 'string' ? breach : keys
+    return typeof breach === 'string' ? breach : deadlines
   })
   const breached = firstBreach(graph, dueIn)
   if (breached) return breached
-  return [...instances.values()].map(({ key, instance, met }) => ({
-    kind,
-    instance,
-    condition: (state: number) => (dueIn(state) as Set<string> | undefined)?.has(key) === true,
-    goal: predicate(after, met),
-  }))
+  return [...instances.values()].map(({ key, instance, met }) => {
+    const within = (state: number) => (dueIn(state) as Map<string, number> | undefined)?.get(key)
+    return {
+      kind,
+      ...(isQuantified && { instance: instance() }),
+      condition: (state: number) => within(state) !== undefined,
+      goal: predicate(after, met),
+      ...(hasDeadline && { within: within as (state: number) => number }),
+    }
+  })
 }
 
 function firstBreach({ size }: Explicit, valueIn: (state: number) => unknown): Breached | undefined {

@@ -19,6 +19,17 @@ export interface Graph {
   readonly open: (state: number) => boolean
 }
 
+/** How time passes in the graph of a timed model. It does not count while a node is paused. */
+export interface GraphTime {
+  /** The milliseconds of a tick. */
+  readonly tick: number
+  /** State 0 is a root, so the first edge of a run is no step. */
+  readonly hasRoot: boolean
+  readonly isTick: (edge: number) => boolean
+  /** Whether time can pass in a state without changing it. Such a tick has no edge. */
+  readonly idles: (state: number) => boolean
+}
+
 /** A set of states: 1 for a member, 0 for any other. */
 export type Region = Uint8Array
 
@@ -26,6 +37,8 @@ export type Region = Uint8Array
 export interface Run {
   readonly edges: readonly number[]
   readonly loop?: number
+  /** What is wrong at its end, if the kind of end does not say that. It begins with a colon. */
+  readonly why?: string
 }
 
 export function regionOf({ size }: Graph, contains: (state: number) => boolean): Region {

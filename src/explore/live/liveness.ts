@@ -1,13 +1,15 @@
 /*
  * Liveness checking, after the safety search. `explicit` builds the state graph, and `formulas` turns a property into predicates on its
  * states. `violation` looks for an end or a fair strongly connected component (`components`, `fair`) that avoids the goal, and
- * `lasso` builds the counterexample. `exits` finds the runs that leave the bounds first.
+ * `lasso` builds the counterexample. In a timed model, `deadline` looks for a run that misses a deadline instead. `exits` finds the runs that leave the bounds first.
  */
 
+import { isLive } from '../../lang/temporal.ts'
 import type { ClosedModel, ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
 import type { Conclusion, Finding, Phase, Undecided } from '../results/report.ts'
 import type { Space } from '../world/space.ts'
+import { lateRun } from './deadline.ts'
 import { exitsOf, leavingRuns } from './exits.ts'
 import type { Built, Explicit } from './explicit.ts'
 import { formulasOf, type Instance } from './formulas.ts'
@@ -17,12 +19,8 @@ import { missingFairness } from './missing-fairness.ts'
 import { scratchBytes } from './scratch.ts'
 import { isDeadlock, isTested, stemTo, violation } from './violation.ts'
 
-export function isLive({ temporal }: ClosedProperty): boolean {
-  return temporal === 'leadsTo' || temporal === 'eventually' || temporal === 'always eventually'
-}
-
 /**
- * Checks `leadsTo`, `eventually` and `always eventually` on all fair runs. A counterexample is a lasso (`loop`), or ends where no
+ * Checks the liveness properties on all fair runs. A counterexample is a lasso (`loop`), or ends where no
  * action has to be taken. A run that leaves the bounds while a goal is due leaves its property undecided, unless the model assumes
  * that bound. A property that only such assumed runs could violate is vacuous.
  * `safe` is the conclusion of the safety search. `building` builds the graph. The memory that a phase yields includes what it is
@@ -57,9 +55,14 @@ export function* liveness(
     }
     const found = yield* counterexample(property, formulas, graph, phase)
     if (found) {
-      findings.push(withMissingFairness(space, findingOf(space, graph, name, found)))
+      const finding = findingOf(space, graph, name, found)
+      findings.push(property.hasDeadline && graph.time ? finding : withFairnessNotes(space, finding))
       continue
     }
+    if (property.hasDeadline && !graph.time)
+      assumed.push(
+        `${name} meets its deadline; without \`clocks timed\`, the search shows only that its goal is reached`,
+      )
     const leaving = yield* leavingRuns(graph, formulas, exits, phase)
     const open = leaving.find(one => !one.exit.assumed)
     if (open) {
@@ -82,7 +85,7 @@ function findingOf(space: Space, graph: Explicit, property: string, { edges, ...
   return { property, ...rest, length: path.length, path, steps: replay(space, path).steps }
 }
 
-function withMissingFairness(space: Space, finding: Finding): Finding {
+function withFairnessNotes(space: Space, finding: Finding): Finding {
   const clauses = missingFairness(space, finding.path, finding.loop)
   return clauses.length > 0 ? { ...finding, missingFairness: clauses } : finding
 }
@@ -121,11 +124,14 @@ function* counterexample(
   let best: Counterexample | undefined
   for (const { instance, ...formula } of formulas) {
     yield phase
-    // Without `for` the order stays: models state the lengths that it gives in `expect`.
-    const run = violation(graph, formula, instance !== undefined)
-    if (!run || (best && best.edges.length <= run.edges.length)) continue
-    const text = withInstance(property.text, instance) + endText(graph, run)
-    best = { text, ...run, ...(instance && { instance }) }
+    const found =
+      formula.kind === 'leadsTo' && formula.within && graph.time
+        ? lateRun(graph, graph.time, { ...formula, within: formula.within })
+        : // Without `for` the order stays: models state the lengths that it gives in `expect`.
+          violation(graph, formula, instance !== undefined)
+    if (!found || (best && best.edges.length <= found.edges.length)) continue
+    const { why = endText(graph, found), ...run } = found
+    best = { text: withInstance(property.text, instance) + why, ...run, ...(instance && { instance }) }
   }
   return best
 }

@@ -65,13 +65,13 @@ function broken(graph: Graph, formula: Formula): boolean {
   const starts =
     formula.kind === 'eventually'
       ? [0].filter(without)
-      : all.filter(one => without(one) && (formula.kind === 'always eventually' || formula.condition(one)))
+      : all.filter(one => without(one) && (formula.kind !== 'leadsTo' || formula.condition(one)))
   const bad = reach(starts, without)
   if ([...bad].some(state => !graph.open(state) && edgesOf(graph, state).every(edge => graph.label[edge] === optional)))
     return true
   for (let bits = 1; bits < 2 ** graph.size; bits++) {
     const set = all.filter(state => (bits >> state) & 1)
-    if (!set.every(state => bad.has(state))) continue
+    if (!set[formula.kind === 'eventually always' ? 'some' : 'every'](state => bad.has(state))) continue
     const inner = set.flatMap(state => edgesOf(graph, state)).filter(edge => set.includes(graph.target[edge]))
     if (inner.length === 0) continue
     if (!set.every(state => reach([state], one => set.includes(one)).size === set.length)) continue
@@ -112,10 +112,11 @@ function verify(graph: Graph, run: Run, formula: Formula): void {
   const tail = run.loop ?? run.edges.length
   if (formula.kind === 'eventually') expect(from(0)).toBe(true)
   else if (formula.kind === 'always eventually') expect(from(tail)).toBe(true)
+  else if (formula.kind === 'eventually always') expect(states.slice(tail).every(formula.goal)).toBe(false)
   else expect(states.some((state, at) => formula.condition(state) && from(at))).toBe(true)
 }
 
-test.each(['eventually', 'always eventually', 'leadsTo'] as const)(
+test.each(['eventually', 'always eventually', 'eventually always', 'leadsTo'] as const)(
   '`%s` is decided as by brute force over all sets of states, and its counterexample is a fair run',
   async kind => {
     let violated = 0

@@ -1,3 +1,4 @@
+import type { Liveness } from '../../lang/tree.ts'
 import { IntList } from '../tables/int-list.ts'
 import { components } from './components.ts'
 import { fairPart } from './fair.ts'
@@ -6,16 +7,18 @@ import { lasso, type Path, shortestPath } from './lasso.ts'
 
 /** A liveness property of all fair runs, given as predicates on state indices. */
 export type Formula =
-  | { readonly kind: 'eventually'; readonly goal: (state: number) => boolean }
-  | { readonly kind: 'always eventually'; readonly goal: (state: number) => boolean }
+  | { readonly kind: Exclude<Liveness, 'leadsTo'>; readonly goal: (state: number) => boolean }
   | {
       readonly kind: 'leadsTo'
       readonly condition: (state: number) => boolean
       readonly goal: (state: number) => boolean
+      /** The milliseconds of its deadline. */
+      readonly within?: (state: number) => number
     }
 
 /**
- * Finds a fair run that violates the property, if there is one. Such a run stays for ever among states without the goal, or ends
+ * Finds a fair run that violates the property, if there is one. Such a run stays for ever among states without the goal (for
+ * `eventually always`, it need only return to one again and again), or ends
  * in one where all actions are optional. A deadlock is preferred to a cycle, and that to any other end, because models state the
  * lengths of their counterexamples. `nearest` tries the components closest to the initial state first,
  * which gives shorter runs.
@@ -25,18 +28,20 @@ export function violation(graph: Graph, formula: Formula, nearest = false): Run 
   if (starts.length === 0) return undefined
   const deadlock = runTo(graph, { without, starts }, state => isDeadlock(graph, state))
   if (deadlock) return deadlock
-  const loops = components(graph, without, starts, graph.size)
+  const region = formula.kind === 'eventually always' ? regionOf(graph, () => true) : without
+  const lacksGoal = (state: number): boolean => without[state] === 1
+  const loops = components(graph, region, starts, graph.size)
   const order = Int32Array.from({ length: loops.count }, (_, i) => i)
   if (nearest) {
     const lowest = order.map(i => loops.at(i).reduce((a, b) => Math.min(a, b)))
     order.sort((a, b) => (lowest[a] as number) - (lowest[b] as number))
   }
   for (const i of order) {
-    const part = fairPart(graph, loops.at(i))
+    const part = fairPart(graph, loops.at(i), lacksGoal)
     if (!part) continue
     const fair = new Uint8Array(graph.size)
     for (const state of part) fair[state] = 1
-    const path = shortestPath(graph, starts, without, { state: state => fair[state] === 1 }) as Path
+    const path = shortestPath(graph, starts, without, { state: state => fair[state] === 1 && lacksGoal(state) }) as Path
     return lasso(graph, fromInitial(graph, path), fair)
   }
   return runTo(graph, { without, starts }, state => mayEnd(graph, state))
@@ -65,7 +70,8 @@ function fromInitial(graph: Graph, { start, edges }: Path): number[] {
  * or every goal that becomes due is reached before a bound is.
  */
 export function isTested(graph: Graph, formulas: readonly Formula[]): boolean {
-  const isDecided = (one: Formula) => one.kind !== 'always eventually' && !leavingRun(graph, one, graph.open)
+  const isDecided = (one: Formula) =>
+    (one.kind === 'eventually' || one.kind === 'leadsTo') && !leavingRun(graph, one, graph.open)
   if (formulas.every(isDecided)) return true
   const condition = (state: number) =>
     formulas.some(one => (one.kind === 'leadsTo' ? one.condition(state) : state === 0))

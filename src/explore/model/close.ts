@@ -7,6 +7,7 @@ import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { partsOf, partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import { losesWithinQueues } from '../../lang/reads-state.ts'
+import { isLive } from '../../lang/temporal.ts'
 import { isTotal } from '../../lang/total.ts'
 import type {
   TExpr,
@@ -80,7 +81,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
   const property = (
     one: Pick<TProperty, 'name' | 'condition' | 'monitor'> & Partial<Loose<TProperty>>,
   ): ClosedProperty => {
-    const reads = readsOf(one.condition, one.monitor)
+    const reads = readsOf(one.deadline ? [one.condition, one.deadline] : one.condition, one.monitor)
     const instances = opening
       ? undefined
       : instancesOf(one.condition, ids, view => environment(program, ids, view), one.file ?? model.file)
@@ -97,7 +98,9 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
           ? one.temporal !== 'sometimes'
           : evaluate(one.condition, environment(program, ids, view), one.file ?? model.file) === true,
       ...(instances && { instances }),
-      ...(one.goal && { goal: property({ ...one, condition: one.goal, goal: undefined, temporal: 'always' }) }),
+      ...(one.goal && {
+        goal: property({ ...one, condition: one.goal, goal: undefined, deadline: undefined, temporal: 'always' }),
+      }),
     }
   }
   const abstraction = (abstract: TModel): ClosedModel => {
@@ -135,7 +138,9 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
           },
         }),
         ...(one.abstract && { abstract: abstraction(one.abstract) }),
-        ...(one.each && { each: obligationsOf(one, view => environment(program, ids, view)) }),
+        ...(one.each && { isQuantified: true as const }),
+        ...(one.deadline && { hasDeadline: true as const }),
+        ...(isLive(one) && { obligations: obligationsOf(one, view => environment(program, ids, view)) }),
       })),
       ...(model.deadlock ? [deadlockFree(property({ name: 'deadlock', ...model.deadlock }))] : []),
     ],
@@ -267,7 +272,7 @@ function product(lists: readonly (readonly Value[])[]): Value[][] {
 }
 
 /** The parts of a state that an expression reads, directly or through the functions that it calls. */
-export function readsOf(expr: TExpr, monitor?: string): Reads {
+export function readsOf(exprs: TExpr | readonly TExpr[], monitor?: string): Reads {
   const fields = new Map<string, FieldRead>()
   const read = new Set<StateRead>(monitor === undefined ? [] : ['monitor'])
   const seen = new Set<TFn>()
@@ -286,13 +291,13 @@ export function readsOf(expr: TExpr, monitor?: string): Reads {
     if ((one.kind === 'call' || one.kind === 'viewCall') && !seen.has(one.fn)) {
       seen.add(one.fn)
       const { body } = one.fn
-      const exprs =
+      const parts =
         'expr' in body ? [body.expr] : [...statementsIn(body.block)].flatMap(stmt => partsOfStmt(stmt).exprs)
-      for (const inner of exprs) visit(inner, one.kind === 'viewCall' ? one.machine : machine)
+      for (const inner of parts) visit(inner, one.kind === 'viewCall' ? one.machine : machine)
     }
     for (const inner of partsOf(one)) visit(inner, machine)
   }
-  visit(expr, undefined)
+  for (const expr of [exprs].flat()) visit(expr, undefined)
   return {
     fields: [...fields.values()],
     up: read.has('up'),

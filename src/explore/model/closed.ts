@@ -85,17 +85,23 @@ export interface ClosedProperty {
   readonly mapping?: { readonly texts: readonly string[]; readonly values: (view: View) => List<Value> }
   /** For `refines`: the abstract model, whose only property holds the other side of the mapping. */
   readonly abstract?: ClosedModel
-  /** For a property with `for`: the instances whose goal is due in a state. `evaluate` is then true if some instance is. */
-  readonly each?: (view: View) => readonly Obligation[]
+  /** The property has `for`. `evaluate` is then true if the goal of some instance is due. */
+  readonly isQuantified?: true
+  /** The property has `within`. */
+  readonly hasDeadline?: true
+  /** For a liveness property: the goals that are due in a state. */
+  readonly obligations?: (view: View) => readonly Obligation[]
 }
 
-/** The instance of a liveness property for one node or value. */
+/** The goal of a liveness property, or of its instance for one node or value. */
 export interface Obligation {
   /** Identifies the instance across states. */
   readonly key: string
-  /** The text for reports, such as `c = 2`. */
-  readonly instance: string
+  /** The text for reports, such as `c = 2`. It is empty without `for`. */
+  readonly instance: () => string
   readonly met: (view: View) => boolean
+  /** The milliseconds that the goal may take if it becomes due in this state. Without a deadline, that is `Infinity`. */
+  readonly within: (view: View) => number
 }
 
 /** A field of a machine. With `own`, only that part of the node's own entry in the field is read. */

@@ -7,15 +7,15 @@ import { show } from './difference.ts'
 
 type Choice = Readonly<Record<string, Value>>
 
-/** Lists the instances of a property with `for` whose goal is due in a state. None is due while a ring is open. */
+/** Lists the goals of a liveness property that are due in a state: with `for`, one for each instance. None is due while a ring is open. */
 export function obligationsOf(
-  { each = [], condition, goal, file }: TProperty,
+  { each = [], condition, goal, deadline, file }: TProperty,
   environment: (view: View) => Environment,
 ): (view: View) => Obligation[] {
   const value = (expr: TExpr, view: View, choice: Choice) =>
     evaluate(expr, Object.create(environment(view), { locals: { value: choice } }), file)
   const holds = (expr: TExpr, view: View, choice: Choice) =>
-    value(expr.kind === 'quantified' ? expr.body : expr, view, choice) === true
+    value(each.length > 0 && expr.kind === 'quantified' ? expr.body : expr, view, choice) === true
   const slots = each.flatMap(range => range.slots)
   return view => {
     let choices: Choice[] = view.settled ? [{}] : []
@@ -25,8 +25,9 @@ export function obligationsOf(
       .filter(choice => !goal || holds(condition, view, choice))
       .map(choice => ({
         key: slots.map(({ slot }) => key(choice[slot])).join(),
-        instance: slots.map(one => bindingText(one, choice)).join(', '),
+        instance: () => slots.map(one => bindingText(one, choice)).join(', '),
         met: later => !later.settled || holds(goal ?? condition, later, choice),
+        within: now => (deadline ? (value(deadline, now, choice) as number) : Infinity),
       }))
   }
 }

@@ -16,8 +16,8 @@
 
 import type { AnyMachine, MachineState } from '../../core/machine.ts'
 import { overwrittenBy } from '../../lang/overwritten.ts'
+import { isLive } from '../../lang/temporal.ts'
 import type { TModel } from '../../lang/typed.ts'
-import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { ConcreteStates } from '../orbits/concrete-states.ts'
 import { AbstractionRefined, DataAbstraction } from '../orbits/data-abstraction.ts'

@@ -1,5 +1,6 @@
+import { isLive } from '../../lang/temporal.ts'
 import { explicit } from '../live/explicit.ts'
-import { isLive, liveness } from '../live/liveness.ts'
+import { liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { refined } from '../refine/refinement.ts'
 import { Coverage, neverTaken } from '../results/coverage.ts'

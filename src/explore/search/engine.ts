@@ -1,8 +1,8 @@
 /* The interface between the breadth-first search and its engines, and the choice among them. */
 
+import { isLive } from '../../lang/temporal.ts'
 import { FieldEngine } from '../fields/engine.ts'
 import { type Built, type Explicit, GraphRecorder } from '../live/explicit.ts'
-import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'

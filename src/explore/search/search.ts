@@ -9,8 +9,9 @@
  * or its property is vacuous. `q` is the index of a property in `checked`, and a `breach` is a runtime error in the spec.
  */
 
+import { isLive } from '../../lang/temporal.ts'
 import { explicit } from '../live/explicit.ts'
-import { isLive, liveness } from '../live/liveness.ts'
+import { liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { violationOf } from '../model/state-checks.ts'
 import type { EngineState } from '../packed/engine.ts'

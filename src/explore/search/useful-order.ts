@@ -1,4 +1,4 @@
-import { isLive } from '../live/liveness.ts'
+import { isLive } from '../../lang/temporal.ts'
 import { whyOrderIsUseless } from '../reduce/sample.ts'
 import type { EngineChoice, EngineContext } from './engine.ts'
 

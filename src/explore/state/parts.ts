@@ -8,6 +8,7 @@
 
 import type { NodeId } from '../../core/machine.ts'
 import { Memo } from '../../core/memo.ts'
+import { isLive } from '../../lang/temporal.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { Clock } from './clock.ts'
 import { Inboxes, type Transport } from './inbox.ts'
@@ -63,7 +64,7 @@ export class Parts {
     this.n = model.nodes.length
     const { transport, clocks, gone } = model.world
     this.clock = clocks && new Clock(clocks)
-    this.timers = model.properties.some(one => /eventually|leadsTo/.test(one.temporal)) ? new TimerSets() : undefined
+    this.timers = model.properties.some(isLive) ? new TimerSets() : undefined
     this.locals = model.nodes.map(node => {
       const watch = (machine: number, site: number, held?: boolean, value?: unknown) =>
         sites(node.stack.machines[machine]?.name ?? '', site, held, value)

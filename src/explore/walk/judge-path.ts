@@ -1,5 +1,6 @@
+import { isLive } from '../../lang/temporal.ts'
 import { explicit } from '../live/explicit.ts'
-import { isLive, liveness } from '../live/liveness.ts'
+import { liveness } from '../live/liveness.ts'
 import type { ClosedModel, ClosedProperty } from '../model/closed.ts'
 import type { Violation } from '../model/state-checks.ts'
 import { refinementsAlong } from '../refine/refinement.ts'

@@ -190,6 +190,14 @@ export class Space {
     if (this.model.losesWithin) this.#faults.expandQueuedLosses(state)
   }
 
+  /** Whether any time can pass in a state without changing it. */
+  idles(state: Int32Array): boolean {
+    if (!this.#ticks) return false
+    this.#ticks.idles = false
+    this.expand(state, () => {})
+    return this.#ticks.idles
+  }
+
   /** Neither a fault nor a tick that changes nothing gets a model out of a deadlock. */
   #isStuck(state: Int32Array): boolean {
     const { monitors, pulse, locals } = this.parts

@@ -6,6 +6,8 @@ import type { Successor } from './successor.ts'
 
 /** Generates the actions that advance time by one tick, in which each node's clock may drift. */
 export class Ticks {
+  /** Set by `expand` if a tick could pass, but would change nothing. */
+  idles = false
   readonly #parts: Parts
   readonly #successor: Successor
   readonly #report: (kind: number, node: number, arg: number) => void
@@ -40,6 +42,7 @@ export class Ticks {
       this.#inboxes[node] = after
       if (before !== after) changes = true
     }
+    this.idles = !changes
     if (!changes) return
     const count = this.#choices.reduce((product, one) => product * one.length, 1)
     for (let combination = 0; combination < count; combination++) this.#pass(combination)

@@ -5,7 +5,7 @@ import { excerpt, report, type Scope } from './context.ts'
 import { bindRanges, exprOf } from './expr.ts'
 import { qualifyFields } from './monitor-reads.ts'
 import { sourceOf } from './repeats.ts'
-import { bool } from './types.ts'
+import { bool, duration } from './types.ts'
 
 export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
   const { ranges, scope: inner } = bindRanges(scope, part.each ?? [])
@@ -23,9 +23,9 @@ export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
         `write \`leadsTo ${part.name.text} for …: true ~> …\``,
       )
   const goal = part.goal && closed({ ...inner, hints: quantifierHints(scope, part) }, part.goal, 'the goal')
-  const text = [part.condition, ...(part.goal ? [part.goal] : [])]
-    .map(one => excerpt(scope.module, one.span))
-    .join(' ~> ')
+  const deadline = part.deadline && exprOf(inner, part.deadline, duration, 'the deadline')
+  const quoted = (word: string, expr: Expr | undefined): string => (expr ? word + excerpt(scope.module, expr.span) : '')
+  const text = quoted('', part.condition) + quoted(' ~> ', part.goal) + quoted(' within ', part.deadline)
   return {
     severity: part.severity ?? 'error',
     temporal: part.temporal,
@@ -37,6 +37,7 @@ export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
     source: sourceOf(scope, part),
     condition: closed(inner, part.condition, 'the property'),
     ...(goal && { goal }),
+    ...(deadline && { deadline }),
     ...(part.each && { each: ranges }),
   }
 }
@@ -64,14 +65,15 @@ export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string):
       monitors: new Map(),
     },
   }
-  const { condition, goal, each, ...rest } = propertyOf(inner, part)
+  const { condition, goal, deadline, each, ...rest } = propertyOf(inner, part)
   return {
     ...rest,
     monitor,
     // Checkpoints identify a property by its text.
-    ...(!each && { text: excerpt(scope.module, part.condition.span) }),
+    ...(!each && !deadline && { text: excerpt(scope.module, part.condition.span) }),
     condition: qualifyFields(condition, monitor),
     ...(goal && { goal: qualifyFields(goal, monitor) }),
+    ...(deadline && { deadline: qualifyFields(deadline, monitor) }),
     ...(each && { each: each.map(range => ({ ...range, source: qualifyFields(range.source, monitor) })) }),
   }
 }

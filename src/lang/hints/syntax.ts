@@ -124,7 +124,6 @@ const declarations: readonly Idiom[] = [
   [/\bphases ▸[{=:]/, 'write `phases Idle, Busy`'],
   [/\bon (timer|timeout|message|signal|receive) ▸/, 'write only the name: `on retry { … }`'],
   [/\bon \w+ ?▸,/, 'a handler takes one input; put shared code in a `routine`'],
-  [/\beventually always\b/, 'there are `eventually`, `always eventually` and `leadsTo`, but no `eventually always`'],
   [/▸(import|from|EXTENDS|INSTANCE)\b/, 'write `use module: Name, other` at the head of the file', inFile],
   [/▸(module|package|MODULE)\b/, 'a file is a module, and has no header', inFile],
   [/^▸(export|pub|public|private|async)\b/, 'remove this word'],

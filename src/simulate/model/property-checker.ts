@@ -1,8 +1,9 @@
+import { match } from 'ts-pattern'
 import { Breach, type Named, type NodeId } from '../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'
-import type { ClosedModel, ClosedProperty, Obligation, View } from '../../explore/model/closed.ts'
-import { propertyValueOf } from '../../explore/state/property-evaluator.ts'
+import type { ClosedModel, ClosedProperty, View } from '../../explore/model/closed.ts'
+import { OpenGoals, overdueText } from '../../explore/model/open-goals.ts'
 import type { Sim } from '../sim.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
 
@@ -23,6 +24,9 @@ export interface BriefViolation {
   readonly node: NodeId | undefined
 }
 
+/** Times are sums of fractions. */
+const roundingMs = 0.001
+
 /** Checks a simulation run against the properties and monitors of its model, and records the first violation. */
 export class PropertyChecker {
   violation: Violation | undefined
@@ -31,8 +35,10 @@ export class PropertyChecker {
   readonly violated = new Set<string>()
   /** The `sometimes` properties that came true, and `begins` if it did. */
   readonly seen = new Set<ClosedProperty>()
-  /** The liveness properties with open obligations, which are indexed by their keys. */
-  readonly pending = new Map<ClosedProperty, Map<string, Obligation>>()
+  /** The liveness properties. Their goals are due since a time of the simulation. */
+  readonly #goals = new Map<ClosedProperty, OpenGoals<number>>()
+  /** The time of the last check, whether a node was paused then, and the time that has counted for deadlines. */
+  #clock = { at: 0, isPaused: false, awake: 0 }
   readonly #model: ClosedModel
   readonly #sim: Sim
   readonly monitors: Watching
@@ -56,7 +62,14 @@ export class PropertyChecker {
     this.monitors = watchers(machines, name => machines.find(one => one.name === name) as never)
     this.#view = simView(model.nodes, sim, this.monitors.field)
     this.#read = model.nodes.map(node => fieldsRead(node, model.properties))
+    for (const one of model.properties)
+      if (one.obligations) this.#goals.set(one, new OpenGoals(one.temporal, one.obligations))
     this.invalidate()
+  }
+
+  /** The liveness properties with open goals. */
+  get pending(): ClosedProperty[] {
+    return [...this.#goals].flatMap(([one, { open }]) => (open.size > 0 ? one : []))
   }
 
   fail(property: string, why: string, brief?: Partial<BriefViolation>): void {
@@ -103,6 +116,7 @@ export class PropertyChecker {
     this.#guarded(() => {
       const { begins, bounds } = this.#model
       if (!this.begun && begins?.evaluate(this.#view) === false) return
+      this.#checkDeadlines()
       for (const one of this.#stale) {
         this.#evaluating = one
         this.#evaluate(one)
@@ -121,26 +135,40 @@ export class PropertyChecker {
 
   /** Fails the open obligations, because no event is left that could meet them. */
   checkQuiescent(): void {
-    for (const [one, open] of this.pending)
-      for (const { instance } of open.values())
+    for (const [one, { open }] of this.#goals)
+      for (const { obligation } of open.values()) {
+        const instance = obligation.instance()
         this.fail(one.name, `${located(one)}${instance && `, with ${instance}`}, but all nodes are quiescent`)
+      }
+  }
+
+  #checkDeadlines(): void {
+    if (this.#goals.size === 0) return
+    const [now, { at, isPaused, awake }] = [this.#sim.clock.now(), this.#clock]
+    const { paused } = this.#sim
+    this.#clock = {
+      at: now,
+      isPaused: this.#model.nodes.some(one => paused(one.self)),
+      awake: awake + (isPaused ? 0 : now - at),
+    }
+    for (const [one, goals] of this.#goals) {
+      const late = goals.overdue(this.#clock.awake - roundingMs)
+      if (!late) continue
+      const why = overdueText(late, `${(late.since / 1000).toFixed(3)} s`)
+      this.fail(one.name, `${located(one)}: ${why}`, { why })
+    }
   }
 
   #evaluate(one: ClosedProperty): void {
-    if (one.temporal === 'refines') return
-    if (one.temporal === 'always') {
-      if (!one.evaluate(this.#view)) this.fail(one.name, located(one), { why: one.text })
-    } else if (one.temporal !== 'sometimes') this.#trackLiveness(one)
-    else if (!(one.isTotal && this.seen.has(one)) && one.evaluate(this.#view)) this.seen.add(one)
-  }
-
-  #trackLiveness(one: ClosedProperty): void {
-    const open = this.pending.get(one) ?? new Map<string, Obligation>()
-    // The obligation of `eventually` arises once, in the first state.
-    if (one.temporal !== 'eventually' || !this.begun) for (const due of dueIn(this.#view, one)) open.set(due.key, due)
-    for (const { key, met } of open.values()) if (propertyValueOf(() => met(this.#view)) === true) open.delete(key)
-    if (open.size > 0) this.pending.set(one, open)
-    else this.pending.delete(one)
+    match(one.temporal)
+      .with('always', () => one.evaluate(this.#view) || this.fail(one.name, located(one), { why: one.text }))
+      .with('sometimes', () => (one.isTotal && this.seen.has(one)) || (one.evaluate(this.#view) && this.seen.add(one)))
+      .with('leadsTo', 'eventually', 'always eventually', 'eventually always', () =>
+        this.#goals.get(one)?.observe(this.#view, this.#clock.at, this.#clock.awake),
+      )
+      // The report names it as not checked.
+      .with('refines', () => undefined)
+      .exhaustive()
   }
 
   #guarded(act: () => void): void {
@@ -154,11 +182,6 @@ export class PropertyChecker {
     if (broken)
       this.fail(broken.property, `${broken.site}, at node ${broken.node}`, { why: broken.monitor, node: broken.node })
   }
-}
-
-function dueIn(view: View, { each, goal, evaluate }: ClosedProperty): readonly Obligation[] {
-  if (each) return each(view)
-  return goal && !evaluate(view) ? [] : [{ key: '', instance: '', met: goal?.evaluate ?? evaluate }]
 }
 
 interface ReadField {

@@ -35,10 +35,11 @@ function finding({
 }
 
 /** Describes what the runs covered, so that the reader can weigh the absence of a violation. */
-function coverage({ seed, injected, unseen, pending, flooded }: Totals): string[] {
+function coverage({ seed, injected, unseen, unchecked, pending, flooded }: Totals): string[] {
   const kinds = Object.entries(injected).map(([kind, count]) => `${kind} ${count.toLocaleString('en-US')}`)
   return [
     `from seed ${seed}: ${kinds.sort().join(', ') || 'no faults'}`,
+    ...unchecked.map(name => `not checked: ${name}, which needs a search of the abstract model`),
     ...unseen.map(name => `never reached: ${name}`),
     ...Object.entries(pending).map(
       ([name, first]) => `undecided: ${name} is still pending at the end of seed ${first}`,
@@ -58,6 +59,8 @@ export interface Simulation {
   readonly injected: Readonly<Partial<Record<Fault['kind'], number>>>
   /** The `sometimes` properties, and a `begins`, that came true in no run. */
   readonly unseen: readonly string[]
+  /** The properties that no simulation checks. */
+  readonly unchecked: readonly string[]
   /** The liveness properties with an open obligation at the end of a run, each with the first such seed. */
   readonly pending: Readonly<Record<string, number>>
   /** The number of runs that ended early because they had too many events per simulated second. */

@@ -118,6 +118,7 @@ export class Run {
       else if (this.#possible(next)) this.inject(next)
     }
     await this.#advance({ kind: 'wait', until: duration })
+    this.check()
     const whole = this.sim.reach.healed() && nodes.every(({ self }) => this.sim.up(self) && !this.sim.paused(self))
     const budget = (name: string) =>
       world.operators.reduce((sum, one) => sum + (one.signal.name === name ? one.most : 0), 0)

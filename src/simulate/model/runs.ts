@@ -47,7 +47,7 @@ export function* simulationRuns(
 }
 
 /**
- * Performs one run, which spends all fault budgets and repairs everything. It checks only invariants and monitors, from
+ * Performs one run, which spends all fault budgets and repairs everything. It checks only invariants, monitors and deadlines, from
  * the first state on, and only a fault takes a node down.
  */
 export function simulationRun(model: ClosedModel, seed: number): RunResult & { readonly violated: readonly string[] } {
@@ -56,7 +56,12 @@ export function simulationRun(model: ClosedModel, seed: number): RunResult & { r
   const { begins: _begins, ...fromStart } = model
   const { gone: _gone, ...world } = model.world
   const run = new Run({
-    model: { ...fromStart, world, bounds: [], properties: model.properties.filter(one => one.temporal === 'always') },
+    model: {
+      ...fromStart,
+      world,
+      bounds: [],
+      properties: model.properties.filter(one => one.temporal === 'always' || one.hasDeadline),
+    },
     seed,
     network: { least, most, loss: 0, duplicate, service: 0.05, capacity: 500 },
   })

@@ -1,6 +1,11 @@
-import { describe, expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { jsonCodec } from '../../core/codec.ts'
+import { courier } from '../../explore/testing/courier.ts'
 import type { App } from '../../runtime/model/app.ts'
+import { loadModel } from '../../runtime/model/model.ts'
 import { example } from '../../runtime/model/testing/examples.ts'
 import { thorough } from '../../testing/random.ts'
 import { simulate } from './simulate.ts'
@@ -116,5 +121,32 @@ describe("the author's code", () => {
   test('includes an extern function of the wrong type', async () => {
     const { found } = await simulate(await example('Feed', { externs: { shout: () => 7 } }), { seed })
     expect(found?.why).toMatch(/^\S*spec\/feed.mu:\d+:\d+: extern fn shout: its result: not a string/)
+  })
+})
+
+describe('a deadline in a simulation', () => {
+  async function simulated(property, world) {
+    const folder = mkdtempSync(path.join(tmpdir(), 'muster-deadline-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    writeFileSync(path.join(folder, 'courier.mu'), courier(property, world))
+    return simulate(await loadModel('Timed', { spec: folder }), { seed, runs: 60 })
+  }
+  const answered = limit => `leadsTo answered: 1.waiting ~> not 1.waiting within ${limit}`
+  const lossy = 'links datagram, lossy <= 1, delay 0s .. 1s'
+
+  test('is missed after a loss that it does not allow for', async () => {
+    const { found } = await simulated(answered('2s'), lossy)
+    expect(found).toMatchObject({ property: 'answered', why: expect.stringContaining('was not met within 2000 ms') })
+    expect((await simulated(answered('4s'), lossy)).found).toBeUndefined()
+  })
+
+  test('does not count pauses', async () => {
+    const { found, injected } = await simulated(answered('2s'), 'pauses')
+    expect([found, injected.pause > 0]).toEqual([undefined, true])
+  })
+
+  test('stands beside a refinement, which the report names as not checked', async () => {
+    const { report } = await simulated('refines same: M { 1.waiting as 1.waiting }', '')
+    expect(report).toContain('not checked: refines same')
   })
 })

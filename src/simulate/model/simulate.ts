@@ -88,7 +88,19 @@ function calibrated(usual: Timescale, { longestTimer, steps }: Run, wanted: numb
 function emptyTotals({ name, closed }: Linked, seed: number): Totals {
   const unseen = closed.properties.filter(one => one.temporal === 'sometimes').map(one => one.name)
   if (closed.begins) unseen.push(closed.begins.name)
-  return { model: name, seed, runs: 0, steps: 0, simulated: 0, injected: {}, unseen, pending: {}, flooded: 0 }
+  const unchecked = closed.properties.filter(one => one.abstract).map(one => `refines ${one.name}`)
+  return {
+    model: name,
+    seed,
+    unchecked,
+    runs: 0,
+    steps: 0,
+    simulated: 0,
+    injected: {},
+    unseen,
+    pending: {},
+    flooded: 0,
+  }
 }
 
 function added(all: Totals, { faults, steps, sim, checker, flooded }: Run, seed: number): Totals {
@@ -103,7 +115,7 @@ function added(all: Totals, { faults, steps, sim, checker, flooded }: Run, seed:
     flooded: all.flooded + Number(flooded),
     simulated: all.simulated + Math.round(sim.clock.now()),
     unseen: all.unseen.filter(name => !seen.includes(name)),
-    pending: { ...Object.fromEntries([...checker.pending.keys()].map(one => [one.name, seed])), ...all.pending },
+    pending: { ...Object.fromEntries(checker.pending.map(one => [one.name, seed])), ...all.pending },
   }
 }
 
