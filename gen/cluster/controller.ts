@@ -1917,7 +1917,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   if (!x.asked(416, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(416)
   x.arm(
     escalation,
-    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
+    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:31:5'),
   )
 }
 
@@ -3541,7 +3541,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
     if (!x.asked(163, node === self)) return // another node shuts down
-    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
+    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:42:9'))
   }
 }
 
@@ -3560,7 +3560,7 @@ function completeShutdown(x: ControllerWork, h: number): void {
   setHostState(
     x,
     h,
-    asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
+    asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:73:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   if (!x.asked(166, h === place(x))) return // another node leaves
@@ -5128,13 +5128,18 @@ function withoutUnservedSatellites(
     : keepPairs(actions, (h, action) => !has(state.remotes, h) || action === 'on')
 }
 
+/** The shutdown has been neither completed nor escalated. (spec/cluster/controller/shutdown.mu) */
+function isShuttingDown({ state }: ControllerReading): boolean {
+  return has(state.armed, escalation)
+}
+
 /**
  * The `shutdown-escalation` property. A value that leaves no time for a stop counts as the default.
  * (spec/cluster/controller/shutdown.mu)
  */
 function patience(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'shutdown-escalation', 0)
-  return given2 > 0 ? int(given2 * 1, 'spec/cluster/controller/shutdown.mu:23:30') : 1200000
+  return given2 > 0 ? int(given2 * 1, 'spec/cluster/controller/shutdown.mu:26:30') : 1200000
 }
 
 /** spec/cluster/controller/time.mu */
@@ -5562,12 +5567,12 @@ const sites: readonly Site[] = [
   /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
   /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
   /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 68, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 75, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 76, column: 5, text: 'released := true', field: 'released' },
   /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
   /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
   /* 170 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
@@ -5816,9 +5821,9 @@ const sites: readonly Site[] = [
   /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
   /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
   /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
   /* 419 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
   /* 420 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
   /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },

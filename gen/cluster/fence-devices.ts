@@ -27,6 +27,7 @@ const { int, itemAt, round } = partialOps(file)
  * - `provides`: the meta-attribute of that name.
  * - `remapped`: the result of `remappedActions`.
  * - `onTimeout`: `pcmk_on_timeout`.
+ * - `ownTime`: as in `Device`.
  */
 export type DeviceSettings = Rec & {
   readonly name: string
@@ -37,6 +38,7 @@ export type DeviceSettings = Rec & {
   readonly provides: string | null
   readonly remapped: SortedMap<string, string> | null
   readonly onTimeout: number | null
+  readonly ownTime: number | null
 }
 
 /**
@@ -65,6 +67,7 @@ export const DeviceSettingsShape: RecordShape = {
     { name: 'provides', shape: { kind: 'option', of: { kind: 'text' } } },
     { name: 'remapped', shape: { kind: 'option', of: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } } } },
     { name: 'onTimeout', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'ownTime', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
 
@@ -98,6 +101,7 @@ const Device$ = maker<Device>(
   'onTarget',
   'remapped',
   'onTimeout',
+  'ownTime',
 )
 const DelayRange$ = maker<DelayRange>('least', 'most')
 
@@ -186,6 +190,7 @@ export function deviceFor(
     onTarget: null,
     remapped: settings.remapped,
     onTimeout: settings.onTimeout,
+    ownTime: settings.ownTime,
   })
 }
 
@@ -230,5 +235,5 @@ export function isSuccessfulExit(action: string, code: number): boolean {
  * Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
  */
 export function mayRetry(attempt: number, attempts: number | null, elapsed: number, timeout: number): boolean {
-  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '125:45') < int(7 * timeout, '125:60')
+  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '128:45') < int(7 * timeout, '128:60')
 }

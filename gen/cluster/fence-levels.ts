@@ -40,6 +40,7 @@ const { itemAt, sum, valueAt } = partialOps(file)
  * - `onTarget`: the actions that the metadata marks as `on_target`.
  * - `remapped`: the values of `pcmk_ACTION_action`, by action.
  * - `onTimeout`: `pcmk_on_timeout`, in milliseconds.
+ * - `ownTime`: the longest of its `pcmk_ACTION_timeout` values plus its longest delay, in milliseconds. Only deadlines read it.
  */
 export type Device = Rec & {
   readonly name: string
@@ -52,6 +53,7 @@ export type Device = Rec & {
   readonly onTarget: SortedSet<string> | null
   readonly remapped: SortedMap<string, string> | null
   readonly onTimeout: number | null
+  readonly ownTime: number | null
 }
 
 /** A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name. */
@@ -85,6 +87,7 @@ export const DeviceShape: RecordShape = {
     { name: 'onTarget', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
     { name: 'remapped', shape: { kind: 'option', of: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } } } },
     { name: 'onTimeout', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'ownTime', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
 
@@ -128,24 +131,24 @@ const Call$ = maker<Call>('device', 'action', 'required')
  */
 export function usersOf(work: SchedulerState, name2: string): SortedSet<number> {
   const r = first(
-    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '41:59').name === name2)),
+    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '43:59').name === name2)),
   ) ??
     0
-  if (itemAt(work.resources, r, '42:6').target === stopped) {
+  if (itemAt(work.resources, r, '44:6').target === stopped) {
     return emptySet<number>()
   }
   const locations = new List<LocationScores>(
     work.locations.items.filter(
       l => has(
-        lineage(work.cib, itemAt(work.resources, r, '46:65').entry),
-        itemAt(work.resources, l.resource, '46:11').entry,
+        lineage(work.cib, itemAt(work.resources, r, '48:65').entry),
+        itemAt(work.resources, l.resource, '48:11').entry,
       )
     ),
   )
   return setOf<number>(
     indices(work.hosts).items.filter(
-      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '51:61') !== null)) &&
-        sum(locations.items.map(l3 => itemAt(l3.scores, h, '52:16') ?? 0), '52:11') >= 0
+      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '53:61') !== null)) &&
+        sum(locations.items.map(l3 => itemAt(l3.scores, h, '54:16') ?? 0), '54:11') >= 0
     ),
   )
 }
@@ -256,7 +259,7 @@ export function configuredLevels(topology: Topology, action: string): List<List<
   const named = mapOf<string, Device>(able.items.map(d2 => [d2.name, d2] as const))
   return new List<List<Device>>(
     applicable(topology.levels).items.filter(l => size(l) !== 0 && subset(toSet(l), keysOf(named))).map(
-      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '131:6')))
+      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '133:6')))
     ),
   )
 }

@@ -27,6 +27,7 @@ fn providedBy(cib: Cib, device: ResourceEntry): text? {
 /// - `provides`: the meta-attribute of that name.
 /// - `remapped`: the result of `remappedActions`.
 /// - `onTimeout`: `pcmk_on_timeout`.
+/// - `ownTime`: as in `Device`.
 type DeviceSettings = {
   name: text,
   check: text?,
@@ -35,7 +36,8 @@ type DeviceSettings = {
   argument: text? = None,
   provides: text?,
   remapped: map<text, text>? = None,
-  onTimeout: int? = None
+  onTimeout: int? = None,
+  ownTime: int? = None
 }
 
 /// The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`. It declares the `parameters`.
@@ -82,7 +84,8 @@ fn deviceFor(settings: DeviceSettings, target: text, names: set<text>, actions: 
     elsewhere: settings.plugs meets names - { target },
     unfences: settings.provides == Some("unfencing"),
     remapped: settings.remapped,
-    onTimeout: settings.onTimeout
+    onTimeout: settings.onTimeout,
+    ownTime: settings.ownTime
   )
 
 /// Whether an action only asks if the device knows the target.

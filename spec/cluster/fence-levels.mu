@@ -15,6 +15,7 @@ use policy/state: SchedulerState, stopped
 /// - `onTarget`: the actions that the metadata marks as `on_target`.
 /// - `remapped`: the values of `pcmk_ACTION_action`, by action.
 /// - `onTimeout`: `pcmk_on_timeout`, in milliseconds.
+/// - `ownTime`: the longest of its `pcmk_ACTION_timeout` values plus its longest delay, in milliseconds. Only deadlines read it.
 type Device = {
   name: text,
   check: text?,
@@ -25,7 +26,8 @@ type Device = {
   automatic: bool = false,
   onTarget: set<text>? = None,
   remapped: map<text, text>? = None,
-  onTimeout: int? = None
+  onTimeout: int? = None,
+  ownTime: int? = None
 }
 
 /// A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name.

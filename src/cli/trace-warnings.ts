@@ -21,14 +21,16 @@ export function warningsOf({ history, from }: Account, verdicts: readonly Verdic
     const nameOf = (text: string, id: string): string =>
       history.machines.find(one => one.recording === recording && one.id === Number(id))?.name ?? text
     return warnings.flatMap(({ kind, text }) =>
-      kind === 'unknownRole' ? sentenceOf(history, '', [text.replace(/\bnode (\d+)/g, nameOf)]) : [],
+      kind === 'unknownRole' || kind === 'startInIsolation'
+        ? sentenceOf(history, '', [text.replace(/\bnode (\d+)/g, nameOf)])
+        : [],
     )
   })
   return [
     ...[clocksText(history)].filter(Boolean),
     ...latest(dated(history.all('state-lost')), 'starts without a state'),
     ...latest(dated(history.all('second-primary')), 'second primaries'),
-    ...latest(roles, 'unknown roles'),
+    ...latest(roles, 'unknown roles and starts on isolated nodes'),
     ...latest(dated(history.all('gap')), 'gaps'),
   ]
 }

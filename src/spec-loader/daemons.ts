@@ -14,6 +14,7 @@ export const daemonStacks: readonly string[] = [
 
 /** The modules that have models of these stacks. A test checks that none is missing. */
 const modules = [
+  'cluster/models/deadlines',
   'cluster/models/whole-nodes',
   'corosync/models/nodes',
   'satellite/models/whole-nodes',

@@ -15,6 +15,7 @@ export const slowTests: readonly string[] = [
   'conformance/suites/run.test.ts',
   'conformance/suites/tla/variants.test.ts',
   'conformance/suites/traces/recordings.test.ts',
+  'conformance/suites/verdicts/deadlines.test.ts',
   'conformance/suites/verdicts/simulated.test.ts',
   'conformance/suites/views/lock-manager.test.ts',
   'conformance/suites/wire/wire.test.ts',

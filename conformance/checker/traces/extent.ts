@@ -21,6 +21,8 @@ export class Extent {
   /** By what they say, so that a monitor that keeps finding the same is reported once. */
   readonly warnings = new Map<string, Warning>()
   readonly omissions: Omissions = noOmissions()
+  /** The names of the deadlines that some node was held to. */
+  readonly deadlines = new Set<string>()
   events = 0
   lives = 0
   crashes = 0

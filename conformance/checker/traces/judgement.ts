@@ -65,8 +65,10 @@ export interface Gap {
 export interface RuntimeSummary extends Readonly<Tally>, Readonly<Traffic> {
   /** The clocks of two nodes differed by at least this much. */
   readonly clockOffset: number
+  /** For a user's own machines: the timers that fired while a message was in flight. */
+  readonly earlyTimers?: number
   /** What the models assume about each of these. */
-  readonly assumptions: Readonly<Record<'network' | 'pauses' | 'clocks', string>>
+  readonly assumptions: Readonly<Record<'network' | 'pauses' | 'clocks', string>> & { readonly earlyTimers?: string }
 }
 
 /** The result for one property, or for the assertions of one monitor. */

@@ -1,5 +1,6 @@
 import { type AnyMachine, Breach } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
+import { deadlinesIn, type LocalDeadline } from '../../../src/explore/model/node-deadlines.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/spec-loader/load.ts'
 import { stepper, withInterpreter } from '../broken-properties.ts'
@@ -27,6 +28,7 @@ export interface Release {
     model: string | undefined,
     without: ReadonlySet<string>,
   ) => PropertyChecker | { readonly none: string }
+  readonly deadlines?: readonly LocalDeadline[]
   /** Returns a checker for a user's own machines, which then replaces that of `checkerOf`. */
   readonly historyCheckerOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryChecker | undefined
 }
@@ -42,6 +44,7 @@ export async function linkRelease(program: TProgram, model?: string): Promise<Re
   const machineOf = await linkMachines(program)
   const known = machinesOf(program)
   return {
+    deadlines: deadlinesIn(program),
     machineOf: (name, hash) => {
       const machine = known.get(name)
       if (!machine) return { missing: `these specs have no machine ${name}` }

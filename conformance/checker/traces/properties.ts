@@ -22,7 +22,7 @@ import { modelFor } from './model-choice.ts'
 import type { PropertyChecker, Violation } from './property-checker.ts'
 import { actorPrefix, readsOf, restrictToActor } from './reads.ts'
 import { type Fields, failedAssertion } from './violations.ts'
-import { secondPrimaryBy, unknownRoles } from './warnings.ts'
+import { secondPrimaryBy, startsInIsolation, unknownRoles } from './warnings.ts'
 
 interface CheckerOptions {
   readonly program: TProgram
@@ -163,7 +163,7 @@ class Properties {
         ...(this.#scope?.notes(this.#names()) ?? []),
         ...unknownRoles(this.#activity()).flatMap(one => one.note ?? []),
       ],
-      warnings: () => unknownRoles(this.#activity()),
+      warnings: () => [...unknownRoles(this.#activity()), ...startsInIsolation(this.#activity())],
       secondPrimaries: (node, signals) =>
         signals.flatMap(one => {
           const activity = one.kind === 'Finished' && this.#activity()

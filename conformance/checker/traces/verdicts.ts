@@ -64,7 +64,7 @@ export class Verdicts {
     return {
       ...(warnings.length > 0 && { warnings }),
       ...this.#extent.coverage(this.#stretches, this.#checkers.own?.checker.model),
-      properties: this.#checkers.properties(),
+      properties: [...this.#checkers.properties(), ...this.#extent.deadlines],
       notes: [...broken, ...this.#extent.notes, ...this.#checkers.notes()],
     }
   }

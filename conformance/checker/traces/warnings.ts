@@ -8,7 +8,7 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 /** Each `text` is a clause, which calls a node `node N`. A `note` is the same fact as `Coverage.notes` has it. */
 export type Warning = { readonly text: string; readonly note?: string } & (
   | ({ readonly kind: 'stateLost' } & Place)
-  | { readonly kind: 'unknownRole'; readonly resource: string }
+  | { readonly kind: 'unknownRole' | 'startInIsolation'; readonly resource: string }
   | ({ readonly kind: 'secondPrimary' } & SecondPrimary & Place)
 )
 
@@ -33,6 +33,15 @@ export function unknownRoles(activity: RecordedActivityState | undefined): Warni
     resource,
     text: `no trace shows a stop or a fencing of ${resource} on ${nodesText(nodes)} before it started elsewhere`,
     note: `whether ${resource} had ended on node ${nodes.join(' and ')} before it started elsewhere: no trace shows a stop or a fencing`,
+  }))
+}
+
+/** Names each resource that a node has started after a fabric device had isolated it. */
+export function startsInIsolation(activity: RecordedActivityState | undefined): Warning[] {
+  return [...(activity?.startedCutOff ?? [])].map(([resource, { items: nodes }]) => ({
+    kind: 'startInIsolation',
+    resource,
+    text: `${resource} was started on ${nodesText(nodes)} after a fabric device had isolated it, which is safe only if that device cuts off all that ${resource} shares`,
   }))
 }
 

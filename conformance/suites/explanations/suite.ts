@@ -99,7 +99,7 @@ async function judgeSeed(seed: number): Promise<Findings> {
     watched = watchTruth(world)
   }
   const trial = { ...drawTrial({ spec: await shippedSpec() }, seed), observe }
-  return withRecordedRun(trial, async ({ run, machines, recordings, hasStartedInIsolation }) => {
+  return withRecordedRun(trial, async ({ run, machines, recordings }) => {
     const truth = watched as Truth
     const replayed = await replayHistory({ recordings }, {}, () => new Anchors(truth))
     if (typeof replayed === 'string') throw new Error(replayed)
@@ -112,7 +112,7 @@ async function judgeSeed(seed: number): Promise<Findings> {
       outages: judgeOutages(comparison),
       causes: judgeCauses(comparison, followers, truth),
       shifts: [difference && `with the clock of ${machine} shifted by ${ms} ms, ${difference}`],
-      verdicts: run.violation || run.excused > 0 || hasStartedInIsolation ? [] : [rejectionIn(verdicts)],
+      verdicts: run.violation || run.excused > 0 ? [] : [rejectionIn(verdicts)],
     }
   })
 }

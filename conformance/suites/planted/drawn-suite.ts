@@ -23,6 +23,8 @@ const suite = 'planted-drawn'
 const scenes: readonly WorkloadName[] = ['restart', 'ring', 'resources', 'fencing', 'ticket']
 /** Timers fire, leases are renewed, and a start that has outlived its timeout ends. */
 const afterMs = 4500
+/** A workload that has timed out goes on until the longest deadline of its configuration has passed, which is that of a fencing. */
+const stalledMs = 120_000
 
 /**
  * Measures how many faults of the runtime its traces show. It draws MUSTER_ROUNDS mutants from the code that the workloads execute, and
@@ -90,7 +92,8 @@ async function play(scene: WorkloadName, folder: string, mutation?: Mutation): P
   if (mutation) replaceCompiled(copy, mutation.file, mutatedText(mutation))
   const end = await workloads[scene](stage).then(
     () => sleep(afterMs, 'done'),
-    (error: Error) => error.message,
+    (error: Error) =>
+      sleep(stage.running().includes(1) && error.message.startsWith('timed out') ? stalledMs : 0, error.message),
   )
   const running = `running: ${stage.running()}`
   await stage.close()
@@ -103,7 +106,7 @@ async function play(scene: WorkloadName, folder: string, mutation?: Mutation): P
   const { judgement: verdict } = judgement
   const why = verdict === 'rejected' ? [judgement.rejection.why] : verdict === 'undetermined' ? judgement.reasons : []
   return {
-    facts: [end, running, ...new Set(calls), ...active],
+    facts: [end, running, ...stage.killed.map(id => `node ${id} did not stop`), ...new Set(calls), ...active],
     verdict: [verdict, ...why].join(': ').slice(0, 200),
     isRejected: verdict === 'rejected',
   }

@@ -100,6 +100,12 @@ const transports: Faults = {
     workload: 'ticket',
     shows: { rule: 'sent', why: /but the transport got/ },
   },
+  own_messages_lost: {
+    file: 'ring/delivery.ts',
+    edits: { 'if (isOpen()) options.deliver(self, one)': 'void one' },
+    workload: 'restart',
+    shows: { rule: 'inTime', why: /ringForms misses its deadline/ },
+  },
   wrong_sender: {
     file: 'model/network/network.ts',
     edits: { '  deliver(from, message)': 'deliver(self, message)' },

@@ -8,7 +8,8 @@ import { textOf } from '../../lab/members.ts'
 import { segmentsBelow } from '../../lab/recheck.ts'
 
 const timeoutMs = 60_000
-const stopMs = 15_000
+/** Longer than the deadline `shutdownEnds`. */
+const stopMs = 40_000
 
 /** The processes of one run. Node 1 runs the patched copy, and any other the shipped code. */
 export class Stage {
@@ -16,6 +17,8 @@ export class Stage {
   readonly #patched: readonly string[]
   readonly #daemons = new Map<number, Daemon>()
   #isClosed = false
+  /** The ids of the daemons that had to be killed, because they did not stop. */
+  readonly killed: number[] = []
   readonly #killAll = (): void => {
     for (const one of this.#daemons.values()) one.signal('SIGKILL')
   }
@@ -90,7 +93,7 @@ export class Stage {
 
   async stop(id: number): Promise<void> {
     const daemon = this.#daemons.get(id)
-    const late = setTimeout(() => daemon?.signal('SIGKILL'), stopMs)
+    const late = setTimeout(() => this.killed.push(id) && daemon?.signal('SIGKILL'), stopMs)
     await daemon?.stop('SIGTERM')
     clearTimeout(late)
   }

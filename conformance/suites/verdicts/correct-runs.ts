@@ -31,8 +31,6 @@ export async function correctRuns(): Promise<SuiteResult> {
         counts.excusedRejected += Number(rejectionIn(whole) !== undefined)
         return `was active at two sites: ${rejectionIn(whole) ?? doubtIn(whole) ?? 'accepted'}`
       }
-      if (recorded.hasStartedInIsolation && /RecordedActivity/.test(rejectionIn(whole) ?? ''))
-        return 'was active twice, on an isolated machine'
       const without = random(seed).pick(machines)
       const partial = await check([without])
       const lines = [rejectionIn(whole), rejectionIn(partial)?.concat(` (without ${without})`)].filter(

@@ -71,7 +71,10 @@ export async function faultyRuns(): Promise<SuiteResult> {
 }
 
 /** A run ends at its first violation. This lets it pass those of other properties, and end some time after that of a guarantee. */
-export function guaranteeWatch(): {
+export function guaranteeWatch(
+  watched: readonly string[] = guarantees,
+  moreMs: number = afterMs,
+): {
   readonly observe: (world: World) => void
   readonly violation: () => Violation | undefined
 } {
@@ -80,10 +83,10 @@ export function guaranteeWatch(): {
     void Object.defineProperty(world, 'violation', {
       get: () => {
         const latest = found ?? other
-        return latest && world.clock.now() > latest.at + afterMs ? latest : undefined
+        return latest && world.clock.now() > latest.at + moreMs ? latest : undefined
       },
       set: (violation: Violation) => {
-        if (guarantees.includes(violation.property)) found ??= violation
+        if (watched.includes(violation.property)) found ??= violation
         else other ??= violation
       },
     })

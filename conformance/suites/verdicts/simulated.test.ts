@@ -94,11 +94,10 @@ test('a second start is named as not checked if the fencing may lie in a gap of 
   expect(verdict.notes.join('\n')).toContain('whether address had ended on node 2 before it started elsewhere')
 })
 
-test('two nodes that have isolated each other and both start a resource are rejected', async () => {
-  await recorded('mutual-isolation', async ({ hasStartedInIsolation, check }) => {
-    expect(hasStartedInIsolation).toBe(true)
-    expect(rejectionIn(await check())).toMatch(/^node.*once does not hold/)
-  })
+test('two nodes that have isolated each other and both start a resource are accepted, with a warning', async () => {
+  const [verdict] = await recorded('mutual-isolation', ({ check }) => check())
+  expect(verdict.judgement).toBe('accepted')
+  expect(verdict.warnings).toContainEqual(expect.objectContaining({ kind: 'startInIsolation' }))
 })
 
 test('a handover between restarted members whose clocks drift is accepted', async () => {

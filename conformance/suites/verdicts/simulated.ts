@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { isIsolated } from '../../../src/simulate/cluster/fabric.ts'
 import { recordDaemons, type Store } from '../../../src/simulate/cluster/recording.ts'
 import { type Run, runSchedule } from '../../../src/simulate/cluster/run.ts'
 import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
@@ -19,8 +18,6 @@ import { writeStore } from './write-store.ts'
 
 export interface RecordedRun {
   readonly run: Run
-  /** The simulation does not count what a machine starts while a fabric device isolates it, but it is active all the same. */
-  readonly hasStartedInIsolation: boolean
   /** The names of the machines that have a store. */
   readonly machines: readonly string[]
   readonly recordings: readonly Recording[]
@@ -39,13 +36,7 @@ async function shippedRelease(): Promise<Release> {
 /** Runs a trial whose daemons record themselves. The stores are removed when `use` ends, unless MUSTER_KEEP is set. */
 export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: RecordedRun) => Promise<T>): Promise<T> {
   let [stores, sites]: [readonly Store[], World['sites']] = [[], []]
-  let hasStartedInIsolation = false
   const observe = (world: World): void => {
-    world.observers.push({
-      instance: (machine, _, now) => {
-        hasStartedInIsolation ||= now !== undefined && !now.failed && isIsolated(machine)
-      },
-    })
     stores = recordDaemons(world)
     sites = world.sites
     trial.observe?.(world)
@@ -79,7 +70,6 @@ export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: Recor
   try {
     return await use({
       run,
-      hasStartedInIsolation,
       machines: [...new Set(written.map(one => one.machine))],
       recordings: recordingsOf(),
       check,

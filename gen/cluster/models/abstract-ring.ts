@@ -391,6 +391,7 @@ const Device$ = maker<Device>(
   'onTarget',
   'remapped',
   'onTimeout',
+  'ownTime',
 )
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
@@ -444,6 +445,7 @@ export const working: Device = Device$({
   onTarget: null,
   remapped: null,
   onTimeout: null,
+  ownTime: null,
 })
 
 export const devices: List<Device> = List.of<Device>(

@@ -14,6 +14,7 @@ import {
   indices,
   intersect,
   keysOf,
+  meets,
   only,
   pairs,
   put,
@@ -38,6 +39,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type ReadyToExit, ReadyToExitShape } from '../../cluster/controller.ts'
 import { providedBy } from '../../cluster/fence-devices.ts'
+import type { Call } from '../../cluster/fence-levels.ts'
 import { type CallFenceAgent, CallFenceAgentShape, type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
 import { type ConfirmationDecided, ConfirmationDecidedShape } from '../../cluster/gate/confirmation.ts'
 import { lastAction } from '../../cluster/history-entries.ts'
@@ -115,8 +117,8 @@ const Role$ = maker<Role>('resource', 'promoted')
 export function limitsIn(work: SchedulerState): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '24:20')
-    const top = itemAt(work.resources, topOf(work, r), '25:15')
+    const resource = itemAt(work.resources, r, '25:20')
+    const top = itemAt(work.resources, topOf(work, r), '26:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -160,6 +162,14 @@ export interface RecordedActivityState {
    */
   readonly begun: SortedMap<Role, SortedSet<NodeId>>
   readonly isolates: boolean
+  /** Whether the CIB has a device that provides unfencing, and whether its fencings are reboots. */
+  readonly unfences: boolean
+  readonly reboots: boolean
+  /**
+   * The daemons that a fabric device has cut off from their storage. What they start does not count, and `muster conform` names it.
+   */
+  readonly cutOff: SortedSet<NodeId>
+  readonly startedCutOff: SortedMap<string, SortedSet<NodeId>>
   /**
    * What was active when its node's trace ended, and counts as ended only because unrecorded steps may have stopped or fenced it.
    */
@@ -187,6 +197,10 @@ function freshOfRecordedActivity(): RecordedActivityState {
     declaredOff: emptyMap<Role, SortedSet<NodeId>>(),
     begun: emptyMap<Role, SortedSet<NodeId>>(),
     isolates: false,
+    unfences: false,
+    reboots: true,
+    cutOff: emptySet<NodeId>(),
+    startedCutOff: emptyMap<string, SortedSet<NodeId>>(),
     presumedEnded: emptyMap<Role, SortedSet<NodeId>>(),
     unproven: emptyMap<string, SortedSet<NodeId>>(),
     armed: emptySet(),
@@ -205,6 +219,10 @@ function copyOfRecordedActivity(state: RecordedActivityState): Open<RecordedActi
     declaredOff: state.declaredOff,
     begun: state.begun,
     isolates: state.isolates,
+    unfences: state.unfences,
+    reboots: state.reboots,
+    cutOff: state.cutOff,
+    startedCutOff: state.startedCutOff,
     presumedEnded: state.presumedEnded,
     unproven: state.unproven,
     armed: state.armed,
@@ -234,48 +252,62 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
 
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
-  state.limits = x.wrote(10, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(11, valueAt(state.limits, node, '95:15'))
-  state.isolates = x.wrote(12, state.isolates || transition.work.options.unfencing)
-  state.fences = x.wrote(13, transition.work.options.startupFencing)
-  if (x.asked(14, !state.fences)) {
+  state.limits = x.wrote(12, put(state.limits, node, limitsIn(transition.work)))
+  state.latest = x.wrote(13, valueAt(state.limits, node, '102:15'))
+  state.isolates = x.wrote(14, state.isolates || transition.work.options.unfencing)
+  state.unfences = x.wrote(15, transition.work.options.unfencing)
+  state.reboots = x.wrote(16, transition.work.options.fenceAction === 'reboot')
+  state.fences = x.wrote(17, transition.work.options.startupFencing)
+  if (x.asked(18, !state.fences)) {
     clearAll(x, state.crashed)
   }
-  state.crashed = x.wrote(15, emptySet<NodeId>())
+  state.crashed = x.wrote(19, emptySet<NodeId>())
 }
 
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
-  if (!x.asked(16, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(16)
+  if (!x.asked(20, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(20)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
   const role = job.task === taskPromote || ending.code === exitPromoted ? primary : started2
-  state.declaredOff = x.wrote(17, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
-  state.presumedEnded = x.wrote(18, deactivated(state.presumedEnded, setOf<Role>([started2, primary]), node))
-  if (x.asked(19, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
-    state.active = x.wrote(20, deactivated(state.active, setOf<Role>([started2, primary]), node))
-    state.begun = x.wrote(21, deactivated(state.begun, setOf<Role>([started2, primary]), node))
-  } else if (x.asked(22, among<number>(ending.code, exitOk, exitPromoted))) {
-    state.active = x.wrote(23, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
+  state.declaredOff = x.wrote(21, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
+  state.presumedEnded = x.wrote(22, deactivated(state.presumedEnded, setOf<Role>([started2, primary]), node))
+  if (x.asked(23, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
+    state.active = x.wrote(24, deactivated(state.active, setOf<Role>([started2, primary]), node))
+    state.begun = x.wrote(25, deactivated(state.begun, setOf<Role>([started2, primary]), node))
+  } else if (x.asked(26, among<number>(ending.code, exitOk, exitPromoted))) {
+    state.active = x.wrote(27, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
-    if (!x.asked(24, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(24)
-    state.begun = x.wrote(25, activated(state.begun, role, node))
-    x.assert(26, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '118:53')))
+    if (!x.asked(28, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(28)
+    if (x.asked(29, has(state.cutOff, node))) {
+      const key = job.name
+      state.startedCutOff = x.wrote(
+        30,
+        put(
+          state.startedCutOff,
+          key,
+          union(get(state.startedCutOff, job.name) ?? emptySet<NodeId>(), setOf<NodeId>([node])),
+        ),
+      )
+    }
+    if (!x.asked(31, !has(state.cutOff, node))) return x.refuse(31) // the resource cannot reach what it shares
+    state.begun = x.wrote(32, activated(state.begun, role, node))
+    x.assert(33, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '131:53')))
     if (x.asked(
-      27,
+      34,
       size(union(placesOf(counted(x, role), role), placesOf(state.presumedEnded, role))) >
-        valueAt(most, role, '119:80') &&
+        valueAt(most, role, '132:80') &&
         has(state.presumedEnded, role),
     )) {
-      const key = job.name
+      const key2 = job.name
       state.unproven = x.wrote(
-        28,
+        35,
         put(
           state.unproven,
-          key,
-          union(get(state.unproven, job.name) ?? emptySet<NodeId>(), valueAt(state.presumedEnded, role, '120:65')),
+          key2,
+          union(get(state.unproven, job.name) ?? emptySet<NodeId>(), valueAt(state.presumedEnded, role, '133:65')),
         ),
       )
     }
@@ -287,18 +319,22 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
  */
 function onCallFenceAgent(x: RecordedActivityWork, { action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
-  if (x.asked(29, among<string>(action, 'off', 'on'))) {
-    state.isolates = x.wrote(30, true)
+  if (x.asked(36, among<string>(action, 'off', 'on'))) {
+    state.isolates = x.wrote(37, true)
   }
 }
 
 function onFencingOver(
   x: RecordedActivityWork,
-  { node: target, action, done: done2 }: FencingOver,
+  { node: target, action, done: done2, succeeded }: FencingOver,
   node: NodeId,
 ): void {
-  if (x.asked(31, done2 && action !== 'on')) {
-    clear(x, target)
+  const { state } = x
+  if (!x.asked(38, done2)) return x.refuse(38) // the node is as it was
+  if (x.asked(39, action === 'on')) {
+    state.cutOff = x.wrote(40, without(state.cutOff, setOf<NodeId>([target])))
+  } else {
+    fenced(x, target, node, succeeded)
   }
 }
 
@@ -306,28 +342,35 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   const { state } = x
   matched: {
     if (msg.kind === 'Fenced') {
-      const { node: target, done: done2 } = msg
-      if (x.asked(32, done2)) {
-        fenced(x, target, from2)
+      const { node: target, done: done2, succeeded } = msg
+      if (x.asked(41, done2)) {
+        fenced(x, target, from2, succeeded)
+        break matched
+      }
+    }
+    if (msg.kind === 'Unfenced') {
+      const { node: target2, done: done3 } = msg
+      if (x.asked(42, done3)) {
+        state.cutOff = x.wrote(43, without(state.cutOff, setOf<NodeId>([target2])))
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job } = msg
-      if (x.asked(33, has(state.unrecorded, from2))) {
+      if (x.asked(44, has(state.unrecorded, from2))) {
         forget(x, from2, job.name)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite } = msg
-      if (x.asked(34, has(state.unrecorded, satellite))) {
+      if (x.asked(45, has(state.unrecorded, satellite))) {
         clear(x, satellite)
         break matched
       }
     }
     {
-      if (x.asked(35, msg.kind === 'StatusReport' && has(state.unrecorded, from2))) {
+      if (x.asked(46, msg.kind === 'StatusReport' && has(state.unrecorded, from2))) {
         presumeEnded(x)
         break matched
       }
@@ -341,13 +384,13 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
 
 function onApplyRequest(x: RecordedActivityWork, { order }: ApplyRequest, node: NodeId): void {
   const { state } = x
-  if (!x.asked(36, order.kind === 'ConfirmFenced')) return x.refuse(36) // the input does not report a fenced node
+  if (!x.asked(47, order.kind === 'ConfirmFenced')) return x.refuse(47) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
     for (const role of pairs(state.active).filter(
       ([r, nodes]) => has(nodes, target) && !has(state.unrecorded, target)
     ).map(([r, nodes]) => r)) {
-      state.declaredOff = x.wrote(37, activated(state.declaredOff, role, target))
+      state.declaredOff = x.wrote(48, activated(state.declaredOff, role, target))
     }
     clear(x, target)
   } else {}
@@ -361,7 +404,7 @@ function onConfirmationDecided(
   const { state } = x
   const names = setOf<string>(instances.items.map(i => i.name))
   const ended = only(keysOf(state.active), r => has(names, r.resource) && (r.promoted || confirmation.role === stopped))
-  state.active = x.wrote(38, deactivated(state.active, ended, confirmation.node))
+  state.active = x.wrote(49, deactivated(state.active, ended, confirmation.node))
 }
 
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
@@ -370,9 +413,9 @@ function onRegular(x: RecordedActivityWork, node: NodeId): void {
     ([r, nodes]) => has(nodes, node) && has(keysOf(state.latest), r)
   ).map(([r, nodes]) => r)) {
     x.assert(
-      39,
+      50,
       'reallyOff',
-      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '168:76')),
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '188:76')),
     )
   }
 }
@@ -382,32 +425,34 @@ function onRegular(x: RecordedActivityWork, node: NodeId): void {
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(40, !state.fences)) {
+  if (x.asked(51, !state.fences)) {
     clear(x, node)
   }
-  if (x.asked(41, size(state.limits) === 0)) {
-    state.crashed = x.wrote(42, union(state.crashed, setOf<NodeId>([node])))
+  if (x.asked(52, size(state.limits) === 0)) {
+    state.crashed = x.wrote(53, union(state.crashed, setOf<NodeId>([node])))
   }
 }
 
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  state.unrecorded = x.wrote(43, union(state.unrecorded, setOf<NodeId>([node])))
-  state.limits = x.wrote(44, dropKeys(state.limits, setOf<NodeId>([node])))
+  state.unrecorded = x.wrote(54, union(state.unrecorded, setOf<NodeId>([node])))
+  state.limits = x.wrote(55, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
+  state.cutOff = x.wrote(56, without(state.cutOff, setOf<NodeId>([node])))
   believeOff(x, node)
-  if (x.asked(45, has(state.unrecorded, node))) {
+  if (x.asked(57, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(46, has(state.unrecorded, node))) {
+  state.cutOff = x.wrote(58, without(state.cutOff, setOf<NodeId>([node])))
+  if (x.asked(59, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
@@ -419,21 +464,21 @@ function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
-  state.latest = x.wrote(47, emptyMap<Role, number>())
-  if (!x.asked(48, replica.cluster.cib.quorate)) return x.refuse(48) // the node may have been fenced by isolation
+  state.latest = x.wrote(60, emptyMap<Role, number>())
+  if (!x.asked(61, replica.cluster.cib.quorate)) return x.refuse(61) // the node may have been fenced by isolation
   for (const h of own.histories.items) {
     const last2 = lastAction(h.outcomes)
     matched: {
       if (last2 !== null) {
         if (x.asked(
-          49,
+          62,
           among<string>(last2.task, taskStart, taskPromote, taskDemote, taskMonitor) &&
             h.outcomes.items.every(
               o => o.status === statusDone && among<number>(o.code, exitOk, exitPromoted) && !o.latest
             ),
         )) {
           state.active = x.wrote(
-            50,
+            63,
             activated(
               state.active,
               Role$({ resource: h.name, promoted: last2.task === taskPromote || last2.code === exitPromoted }),
@@ -488,26 +533,37 @@ function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   state.unrecorded = x.wrote(4, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
+/** A reboot through a fabric device is an `off` that no `on` follows. */
+function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId, calls: SortedSet<Call>): void {
   const { state } = x
   clear(x, target)
   if (x.asked(5, has(state.unrecorded, fencer))) {
     state.isolates = x.wrote(6, true)
+  }
+  const actions = setOf<string>(calls.items.map(c => c.action))
+  if (x.asked(
+    7,
+    (state.unfences || state.reboots) && has(actions, 'off') && !meets(actions, setOf<string>(['on', 'reboot'])),
+  )) {
+    state.cutOff = x.wrote(8, union(state.cutOff, setOf<NodeId>([target])))
   }
 }
 
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
   state.presumedEnded = x.wrote(
-    7,
+    9,
     deactivated(state.presumedEnded, only(keysOf(state.presumedEnded), r => r.resource === resource), node),
   )
-  state.active = x.wrote(8, deactivated(state.active, only(keysOf(state.active), r2 => r2.resource === resource), node))
+  state.active = x.wrote(
+    10,
+    deactivated(state.active, only(keysOf(state.active), r2 => r2.resource === resource), node),
+  )
 }
 
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.declaredOff = x.wrote(9, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
+  state.declaredOff = x.wrote(11, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
 }
 
 function counted({ state }: RecordedActivityReading, role: Role): SortedMap<Role, SortedSet<NodeId>> {
@@ -523,57 +579,70 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'presumedEnded := deactivated(presumedEnded, keys(presumedEnded), node)', field: 'presumedEnded' },
-  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
-  /* 3 */ { kind: 'assign', file, line: 81, column: 5, text: 'presumedEnded := { r: nodes - placesOf(active, r) for r, nodes in before where not nodes subset placesOf(active, r) }', field: 'presumedEnded' },
-  /* 4 */ { kind: 'assign', file, line: 90, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 5 */ { kind: 'if', file, line: 143, column: 8, text: 'fencer in unrecorded' },
-  /* 6 */ { kind: 'assign', file, line: 143, column: 31, text: 'isolates := true', field: 'isolates' },
-  /* 7 */ { kind: 'assign', file, line: 146, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)', field: 'presumedEnded' },
-  /* 8 */ { kind: 'assign', file, line: 147, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 9 */ { kind: 'assign', file, line: 171, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
-  /* 10 */ { kind: 'assign', file, line: 94, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 11 */ { kind: 'assign', file, line: 95, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 12 */ { kind: 'assign', file, line: 96, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
-  /* 13 */ { kind: 'assign', file, line: 97, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 14 */ { kind: 'if', file, line: 98, column: 8, text: 'not fences' },
-  /* 15 */ { kind: 'assign', file, line: 99, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 16 */ { kind: 'when', file, line: 102, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
-  /* 17 */ { kind: 'assign', file, line: 107, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
-  /* 18 */ { kind: 'assign', file, line: 108, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { started, primary }, node)', field: 'presumedEnded' },
-  /* 19 */ { kind: 'if', file, line: 109, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
-  /* 20 */ { kind: 'assign', file, line: 110, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 21 */ { kind: 'assign', file, line: 111, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
-  /* 22 */ { kind: 'if', file, line: 112, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
-  /* 23 */ { kind: 'assign', file, line: 113, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 24 */ { kind: 'when', file, line: 115, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 25 */ { kind: 'assign', file, line: 117, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
-  /* 26 */ { kind: 'assert', file, line: 118, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
-  /* 27 */ { kind: 'if', file, line: 119, column: 10, text: 'size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded' },
-  /* 28 */ { kind: 'assign', file, line: 120, column: 9, text: 'unproven[job.name] := (get(unproven, job.name) ?? {}) + presumedEnded[role]', field: 'unproven' },
-  /* 29 */ { kind: 'if', file, line: 126, column: 8, text: 'action in { "off", "on" }' },
-  /* 30 */ { kind: 'assign', file, line: 126, column: 36, text: 'isolates := true', field: 'isolates' },
-  /* 31 */ { kind: 'if', file, line: 129, column: 8, text: 'done and action != "on"' },
-  /* 32 */ { kind: 'where', file, line: 134, column: 37, text: 'done' },
-  /* 33 */ { kind: 'where', file, line: 135, column: 37, text: 'from in unrecorded' },
-  /* 34 */ { kind: 'where', file, line: 136, column: 44, text: 'satellite in unrecorded' },
-  /* 35 */ { kind: 'where', file, line: 137, column: 15, text: 'msg is StatusReport(_, _, _) and from in unrecorded' },
-  /* 36 */ { kind: 'when', file, line: 150, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 37 */ { kind: 'assign', file, line: 155, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
-  /* 38 */ { kind: 'assign', file, line: 161, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
-  /* 39 */ { kind: 'assert', file, line: 168, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
-  /* 40 */ { kind: 'if', file, line: 175, column: 8, text: 'not fences' },
-  /* 41 */ { kind: 'if', file, line: 176, column: 8, text: 'limits == {}' },
-  /* 42 */ { kind: 'assign', file, line: 176, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 43 */ { kind: 'assign', file, line: 180, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 44 */ { kind: 'assign', file, line: 181, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 45 */ { kind: 'if', file, line: 185, column: 8, text: 'node in unrecorded' },
-  /* 46 */ { kind: 'if', file, line: 188, column: 8, text: 'node in unrecorded' },
-  /* 47 */ { kind: 'assign', file, line: 193, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 48 */ { kind: 'when', file, line: 194, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 49 */ { kind: 'where', file, line: 197, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
-  /* 50 */ { kind: 'assign', file, line: 200, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 76, column: 5, text: 'presumedEnded := deactivated(presumedEnded, keys(presumedEnded), node)', field: 'presumedEnded' },
+  /* 1 */ { kind: 'assign', file, line: 77, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 2 */ { kind: 'assign', file, line: 78, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
+  /* 3 */ { kind: 'assign', file, line: 88, column: 5, text: 'presumedEnded := { r: nodes - placesOf(active, r) for r, nodes in before where not nodes subset placesOf(active, r) }', field: 'presumedEnded' },
+  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 5 */ { kind: 'if', file, line: 159, column: 8, text: 'fencer in unrecorded' },
+  /* 6 */ { kind: 'assign', file, line: 159, column: 31, text: 'isolates := true', field: 'isolates' },
+  /* 7 */ { kind: 'if', file, line: 161, column: 8, text: '(unfences or reboots) and "off" in actions and not actions meets { "on", "reboot" }' },
+  /* 8 */ { kind: 'assign', file, line: 162, column: 7, text: 'cutOff := cutOff + { target }', field: 'cutOff' },
+  /* 9 */ { kind: 'assign', file, line: 166, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)', field: 'presumedEnded' },
+  /* 10 */ { kind: 'assign', file, line: 167, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 191, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 12 */ { kind: 'assign', file, line: 101, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 13 */ { kind: 'assign', file, line: 102, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 14 */ { kind: 'assign', file, line: 103, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
+  /* 15 */ { kind: 'assign', file, line: 104, column: 5, text: 'unfences := transition.work.options.unfencing', field: 'unfences' },
+  /* 16 */ { kind: 'assign', file, line: 105, column: 5, text: 'reboots := transition.work.options.fenceAction == "reboot"', field: 'reboots' },
+  /* 17 */ { kind: 'assign', file, line: 106, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 18 */ { kind: 'if', file, line: 107, column: 8, text: 'not fences' },
+  /* 19 */ { kind: 'assign', file, line: 108, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 20 */ { kind: 'when', file, line: 111, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
+  /* 21 */ { kind: 'assign', file, line: 116, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 22 */ { kind: 'assign', file, line: 117, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { started, primary }, node)', field: 'presumedEnded' },
+  /* 23 */ { kind: 'if', file, line: 118, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
+  /* 24 */ { kind: 'assign', file, line: 119, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 25 */ { kind: 'assign', file, line: 120, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
+  /* 26 */ { kind: 'if', file, line: 121, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
+  /* 27 */ { kind: 'assign', file, line: 122, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 28 */ { kind: 'when', file, line: 124, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 29 */ { kind: 'if', file, line: 126, column: 10, text: 'node in cutOff' },
+  /* 30 */ { kind: 'assign', file, line: 127, column: 9, text: 'startedCutOff[job.name] := (get(startedCutOff, job.name) ?? {}) + { node }', field: 'startedCutOff' },
+  /* 31 */ { kind: 'when', file, line: 129, column: 12, text: 'node not in cutOff', reason: 'the resource cannot reach what it shares' },
+  /* 32 */ { kind: 'assign', file, line: 130, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
+  /* 33 */ { kind: 'assert', file, line: 131, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
+  /* 34 */ { kind: 'if', file, line: 132, column: 10, text: 'size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded' },
+  /* 35 */ { kind: 'assign', file, line: 133, column: 9, text: 'unproven[job.name] := (get(unproven, job.name) ?? {}) + presumedEnded[role]', field: 'unproven' },
+  /* 36 */ { kind: 'if', file, line: 139, column: 8, text: 'action in { "off", "on" }' },
+  /* 37 */ { kind: 'assign', file, line: 139, column: 36, text: 'isolates := true', field: 'isolates' },
+  /* 38 */ { kind: 'when', file, line: 142, column: 10, text: 'done', reason: 'the node is as it was' },
+  /* 39 */ { kind: 'if', file, line: 143, column: 8, text: 'action == "on"' },
+  /* 40 */ { kind: 'assign', file, line: 143, column: 25, text: 'cutOff := cutOff - { target }', field: 'cutOff' },
+  /* 41 */ { kind: 'where', file, line: 148, column: 45, text: 'done' },
+  /* 42 */ { kind: 'where', file, line: 149, column: 36, text: 'done' },
+  /* 43 */ { kind: 'assign', file, line: 149, column: 44, text: 'cutOff := cutOff - { target }', field: 'cutOff' },
+  /* 44 */ { kind: 'where', file, line: 150, column: 37, text: 'from in unrecorded' },
+  /* 45 */ { kind: 'where', file, line: 151, column: 44, text: 'satellite in unrecorded' },
+  /* 46 */ { kind: 'where', file, line: 152, column: 15, text: 'msg is StatusReport(_, _, _) and from in unrecorded' },
+  /* 47 */ { kind: 'when', file, line: 170, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 48 */ { kind: 'assign', file, line: 175, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 49 */ { kind: 'assign', file, line: 181, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
+  /* 50 */ { kind: 'assert', file, line: 188, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 51 */ { kind: 'if', file, line: 195, column: 8, text: 'not fences' },
+  /* 52 */ { kind: 'if', file, line: 196, column: 8, text: 'limits == {}' },
+  /* 53 */ { kind: 'assign', file, line: 196, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 54 */ { kind: 'assign', file, line: 200, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 55 */ { kind: 'assign', file, line: 201, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 56 */ { kind: 'assign', file, line: 204, column: 5, text: 'cutOff := cutOff - { node }', field: 'cutOff' },
+  /* 57 */ { kind: 'if', file, line: 206, column: 8, text: 'node in unrecorded' },
+  /* 58 */ { kind: 'assign', file, line: 209, column: 5, text: 'cutOff := cutOff - { node }', field: 'cutOff' },
+  /* 59 */ { kind: 'if', file, line: 210, column: 8, text: 'node in unrecorded' },
+  /* 60 */ { kind: 'assign', file, line: 215, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 61 */ { kind: 'when', file, line: 216, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 62 */ { kind: 'where', file, line: 219, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
+  /* 63 */ { kind: 'assign', file, line: 222, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -603,6 +672,14 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
       durable: false,
     },
     { name: 'isolates', shape: { kind: 'bool' }, durable: false },
+    { name: 'unfences', shape: { kind: 'bool' }, durable: false },
+    { name: 'reboots', shape: { kind: 'bool' }, durable: false },
+    { name: 'cutOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'startedCutOff',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
     {
       name: 'presumedEnded',
       shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
@@ -764,7 +841,7 @@ function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular
   x.assert(
     13,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '247:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '269:54')),
   )
 }
 
@@ -796,22 +873,22 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 242, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 243, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
-  /* 2 */ { kind: 'assign', file, line: 244, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 221, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 4 */ { kind: 'if', file, line: 224, column: 8, text: 'action == "off"' },
-  /* 5 */ { kind: 'assign', file, line: 224, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
-  /* 6 */ { kind: 'if', file, line: 225, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
-  /* 7 */ { kind: 'assign', file, line: 226, column: 7, text: 'targets := targets + { target }', field: 'targets' },
-  /* 8 */ { kind: 'if', file, line: 230, column: 8, text: 'done and target in targets and not isolates' },
-  /* 9 */ { kind: 'assign', file, line: 230, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 10 */ { kind: 'assign', file, line: 231, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 11 */ { kind: 'assign', file, line: 232, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
-  /* 12 */ { kind: 'assign', file, line: 239, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 13 */ { kind: 'assert', file, line: 247, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 14 */ { kind: 'assert', file, line: 250, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
-  /* 15 */ { kind: 'assert', file, line: 252, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 264, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 265, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
+  /* 2 */ { kind: 'assign', file, line: 266, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 243, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 4 */ { kind: 'if', file, line: 246, column: 8, text: 'action == "off"' },
+  /* 5 */ { kind: 'assign', file, line: 246, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
+  /* 6 */ { kind: 'if', file, line: 247, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
+  /* 7 */ { kind: 'assign', file, line: 248, column: 7, text: 'targets := targets + { target }', field: 'targets' },
+  /* 8 */ { kind: 'if', file, line: 252, column: 8, text: 'done and target in targets and not isolates' },
+  /* 9 */ { kind: 'assign', file, line: 252, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 10 */ { kind: 'assign', file, line: 253, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 11 */ { kind: 'assign', file, line: 254, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
+  /* 12 */ { kind: 'assign', file, line: 261, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 13 */ { kind: 'assert', file, line: 269, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 14 */ { kind: 'assert', file, line: 272, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
+  /* 15 */ { kind: 'assert', file, line: 274, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {

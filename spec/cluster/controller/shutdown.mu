@@ -17,6 +17,9 @@ part of Controller {
   /// The shutdown timeout, like Pacemaker's `shutdown-escalation`.
   timer escalation = config.parting
 
+  /// The shutdown has been neither completed nor escalated.
+  fn isShuttingDown(): bool = armed(escalation)
+
   /// The `shutdown-escalation` property. A value that leaves no time for a stop counts as the default.
   fn patience(): duration {
     let given = durationValue(settings(), "shutdown-escalation", 0)

@@ -13,6 +13,7 @@ use cluster/gate/confirmation: ConfirmationDecided
 use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
 use cluster/outcomes: NodeHistory, lastAction
 use cluster/fence-devices: providedBy
+use cluster/fence-levels: Call
 use policy/cib: Cib
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/remote-executor: RemoteStarted
@@ -60,6 +61,12 @@ monitor RecordedActivity {
     /// finds a resource active may be isolated.
     begun: Activity = {}
     isolates: bool = false
+    /// Whether the CIB has a device that provides unfencing, and whether its fencings are reboots.
+    unfences: bool = false
+    reboots: bool = true
+    /// The daemons that a fabric device has cut off from their storage. What they start does not count, and `muster conform` names it.
+    cutOff: set<Node> = {}
+    startedCutOff: map<text, set<Node>> = {}
     /// What was active when its node's trace ended, and counts as ended only because unrecorded steps may have stopped or fenced it.
     presumedEnded: Activity = {}
     /// The starts that were within their limit only by that presumption, with the nodes concerned. `muster conform` names them.
@@ -94,6 +101,8 @@ monitor RecordedActivity {
     limits[node] := limitsIn(transition.work)
     latest := limits[node]
     isolates := isolates or transition.work.options.unfencing
+    unfences := transition.work.options.unfencing
+    reboots := transition.work.options.fenceAction == "reboot"
     fences := transition.work.options.startupFencing
     if not fences { clearAll(crashed) }
     crashed := {}
@@ -114,6 +123,10 @@ monitor RecordedActivity {
       let most = get(limits, node) ?? latest
       when job.task in { taskStart, taskPromote } and role in keys(most)
         else "the resource was only found active, or has no limit"
+      if node in cutOff {
+        startedCutOff[job.name] := (get(startedCutOff, job.name) ?? {}) + { node }
+      }
+      when node not in cutOff else "the resource cannot reach what it shares"
       begun := activated(begun, role, node)
       assert once: withinLimit(counted(role), role, most[role])
       if size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded {
@@ -125,22 +138,29 @@ monitor RecordedActivity {
   on CallFenceAgent(action) at node {
     if action in { "off", "on" } { isolates := true }
   }
-  on FencingOver(node: target, action, done) at node {
-    if done and action != "on" { clear(target) }
+  on FencingOver(node: target, action, done, succeeded) at node {
+    when done else "the node is as it was"
+    if action == "on" { cutOff := cutOff - { target } } else { fenced(target, node, succeeded) }
   }
   on Announced(msg, from) at node {
     match msg {
       // The fencer's own trace may be missing.
-      Fenced(target, done, _) where done => fenced(target, from)
+      Fenced(target, done, succeeded) where done => fenced(target, from, succeeded)
+      Unfenced(target, done) where done => cutOff := cutOff - { target }
       OperationResult(job, _) where from in unrecorded => forget(from, job.name)
       RelayedReport(satellite, _, _) where satellite in unrecorded => clear(satellite)
       _ where msg is StatusReport(_, _, _) and from in unrecorded => presumeEnded()
       _ => ignore "the message ends no activity"
     }
   }
-  routine fenced(target: Node, fencer: Node) {
+  /// A reboot through a fabric device is an `off` that no `on` follows.
+  routine fenced(target: Node, fencer: Node, calls: set<Call>) {
     clear(target)
     if fencer in unrecorded { isolates := true }
+    let actions = { c.action for c in calls }
+    if (unfences or reboots) and "off" in actions and not actions meets { "on", "reboot" } {
+      cutOff := cutOff + { target }
+    }
   }
   routine forget(node: Node, resource: text) {
     presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)
@@ -181,10 +201,12 @@ monitor RecordedActivity {
     limits := limits - { node }
   }
   on FirstCib at node {
+    cutOff := cutOff - { node }
     believeOff(node)
     if node in unrecorded { recordedAgain(node) }
   }
   on RemoteStarted at node {
+    cutOff := cutOff - { node }
     if node in unrecorded { recordedAgain(node) }
   }
   on ResumedRemoteExecutor at node { recordedAgain(node) }

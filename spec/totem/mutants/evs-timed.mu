@@ -1,6 +1,7 @@
 /// Faults of ring formation and recovery that only the timed models notice.
 
 use totem/evs: Evs
+use totem/properties/deadlines: FormsAlone
 use totem/models/evs-timed: Forms1Killed, Forms2, RecoversSafe2
 
 /// The ring's sequence number is not stored, so a restarted node uses it again.
@@ -19,4 +20,10 @@ mutant IdleRingUsesWindow of Evs on Forms2 {
 mutant DeliversOnlyAfterGaps of Evs on RecoversSafe2 {
   change `if m.from in transitional or not gap {` to `if not (m.from in transitional or not gap) {`
   caught by selfDelivered, safeForAll
+}
+
+/// A node that has given up the others waits for a commit token that only it could create.
+mutant WaitsForItself of Evs on FormsAlone {
+  change `when self == min(candidates())` to `when self == min(proc)`
+  caught by ringForms
 }

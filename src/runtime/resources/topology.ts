@@ -11,7 +11,7 @@ import { type Device, mayReach, type Topology } from '../../../gen/cluster/fence
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
 import { List, rec, type SortedSet, setOf } from '../../core/value.ts'
-import { readTimeout } from '../../formats/cib/data-types.ts'
+import { readMs, readTimeout } from '../../formats/cib/data-types.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { hostListOf } from '../../policy/devices.ts'
 import { matchingLevels } from '../../policy/topology.ts'
@@ -99,5 +99,17 @@ function settingsOf(cluster: Cluster, here: number, entry: ResourceEntry): Devic
     provides: providedBy(cluster.cib, entry),
     remapped: remappedIn(parameters),
     onTimeout: readTimeout(parameters.get('pcmk_on_timeout') ?? ''),
+    ownTime: ownTimeOf(parameters),
   })
+}
+
+function ownTimeOf(parameters: ReadonlyMap<string, string>): number | null {
+  const longest = (names: RegExp, read: (text: string) => number | null): number => {
+    // `pcmk_delay_base` may give each node a delay of its own.
+    const texts = [...parameters].flatMap(([name, value]) =>
+      names.test(name) ? [value, ...value.split(/[\s;,:=]+/)] : [],
+    )
+    return Math.max(0, ...texts.map(text => read(text) ?? 0))
+  }
+  return Math.ceil(longest(/^pcmk_\w+_timeout$/, readTimeout) + longest(/^pcmk_delay_/, readMs)) || null
 }

@@ -117,7 +117,7 @@ export function keptDown({ faults }: World, { name, retired }: Machine, unit: Un
 }
 
 async function runDaemon(world: World, machine: Machine, unit: Unit, start: Start): Promise<void> {
-  const process: Process = { machine, unit, alive: true, receivers: new Map(), hangUps: new Set() }
+  const process: Process = { machine, unit, alive: true, stoppedFor: 0, receivers: new Map(), hangUps: new Set() }
   machine.processes.set(unit, process)
   for (const one of world.observers) one.started?.(process)
   let error: Error | undefined
@@ -165,7 +165,13 @@ function optionsOf(
     observer: host => {
       process.host ??= host
       observeInputs(world, process, host)
-      return combineListeners(world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind) })))
+      const watchers = world.observers.flatMap(one => one.stepsOf?.(process, host) ?? [])
+      return {
+        ...combineListeners(world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind) }))),
+        observe: step => {
+          for (const watch of watchers) watch(step)
+        },
+      }
     },
   }
 }

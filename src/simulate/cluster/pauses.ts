@@ -13,7 +13,7 @@ export const pauseModes = ['suspend', 'hidden', 'freeze', 'stall'] as const
 export function stopProcess(world: World, process: Process | undefined): (() => void) | undefined {
   if (!process || process.awaitsSigcont) return undefined
   process.awaitsSigcont = true
-  process.stopped ??= []
+  halt(world, process)
   return () => {
     process.awaitsSigcont = false
     continueProcess(world, process)
@@ -26,7 +26,7 @@ export function pauseMachine(world: World, machine: Machine, mode: string | unde
   const { clock } = world
   const [began, steps] = [clock.now(), [] as (() => void)[]]
   machine.paused = steps
-  for (const process of machine.processes.values()) process.stopped ??= []
+  for (const process of machine.processes.values()) halt(world, process)
   return () => {
     if (machine.paused !== steps) return
     const [{ monotonic, wall, suspended }, length] = [machine.stoodStill, clock.now() - began]
@@ -41,9 +41,15 @@ export function pauseMachine(world: World, machine: Machine, mode: string | unde
   }
 }
 
+function halt({ clock }: World, process: Process): void {
+  if (!process.stopped) process.stoppedAt = clock.now()
+  process.stopped ??= []
+}
+
 function continueProcess({ clock }: World, process: Process): void {
   if (process.awaitsSigcont || process.machine.paused) return
   for (const action of process.stopped ?? []) clock.at(clock.now(), () => whenRunning(process, action))
+  if (process.stopped) process.stoppedFor += clock.now() - (process.stoppedAt ?? clock.now())
   process.stopped = undefined
   process.machine.resumedAt = clock.now()
 }

@@ -8,6 +8,7 @@ import { watchContact } from './contact.ts'
 import { watchConvergence } from './convergence.ts'
 import { createWorld } from './create-world.ts'
 import { type Spec, supervisor } from './daemons.ts'
+import { watchDeadlines } from './deadlines.ts'
 import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { watchFencings } from './fencings.ts'
@@ -97,6 +98,7 @@ export async function runSchedule(
   for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks, watchFencings, watchReportedFailures])
     watch(world)
   const [sampleAvailability, checkReplicas] = [watchAvailability(world, oracle.mayWait), watchReplicas(world)]
+  await watchDeadlines(world)
   const sampleStatus = watchStatus(world)
   const harmlessSteps = watchHarmlessSteps(world)
   if (records) recordDaemons(world)

@@ -1,5 +1,6 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Random } from '../../core/random.ts'
+import type { NodeStep } from '../../core/stack.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { ControlHandlers } from '../../runtime/control/control.ts'
 import type { Daemon, DaemonOptions, Exit } from '../../runtime/daemon/daemon.ts'
@@ -164,6 +165,9 @@ export interface Process {
   alive: boolean
   /** The callbacks that are deferred until SIGCONT. Present only while SIGSTOP or a pause has stopped the process. */
   stopped?: (() => void)[] | undefined
+  /** When it was last stopped, and for how long it has been stopped before in all. */
+  stoppedAt?: number
+  stoppedFor: number
   awaitsSigcont?: boolean
   /** The process has received SIGTERM. */
   terminating?: true
@@ -190,6 +194,8 @@ export interface Datagram extends Named {
 }
 
 interface Observer {
+  /** Returns a function that gets each step of this host. */
+  readonly stepsOf?: (process: Process, host: Host) => (step: NodeStep) => void
   readonly power?: (machine: Machine) => void
   /** The machine was isolated or reconnected. */
   readonly isolation?: (machine: Machine) => void

@@ -1,20 +1,25 @@
+import { match } from 'ts-pattern'
 import { Breach } from '../../../../src/core/machine.ts'
 import { showIn } from '../../../../src/explore/model/difference.ts'
 import { listed } from '../../../../src/report/check-text.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
+import { type Ends, endsOf } from './ends.ts'
 import { isStart, locationOf, receivedIn, rejectionAt, type Step } from './history.ts'
-import { checkLiveness } from './liveness.ts'
+import { checkLiveness, checkSometimes } from './liveness.ts'
 import { LocalState } from './local-states.ts'
 import { Observer, Untraced } from './observer.ts'
 import type { Order } from './order.ts'
 import { checkSafety, type Finding } from './safety.ts'
 
+const unrefined = 'a real run may exceed the budgets of the abstract model; `muster check` decides it'
+
 /** Checks every property against a history whose steps have already been validated. */
 export function checkHistory(subject: Subject, order: Order, before: Coverage): Judgement {
   const [stuck] = order.stuck
   if (stuck) return { judgement: 'rejected', rejection: neverSent(stuck), ...before, events: order.steps.length }
-  const found = claimsOf(subject).map(claim => ({ claim, ...findingOf(claim, subject, order) }))
+  const ends = endsOf(subject.history, order)
+  const found = claimsOf(subject).map(claim => ({ claim, ...findingOf(claim, subject, order, ends) }))
   const outcomes = found.map(({ claim: { name, property, model }, outcome, detail }): Outcome => {
     return { name, kind: property?.temporal ?? 'monitor', model: model.name, outcome, detail }
   })
@@ -23,6 +28,8 @@ export function checkHistory(subject: Subject, order: Order, before: Coverage): 
     model: subject.model.name,
     order: order.by,
     outcomes,
+    ...(before.runtime &&
+      order.by !== 'messages' && { runtime: { ...before.runtime, earlyTimers: earlyTimersIn(order) } }),
     properties: outcomes.filter(one => one.outcome === 'held' || one.outcome === 'violated').map(one => one.name),
     notes: [...before.notes, ...notesOn(subject, order), ...unconfirmedSignals(subject)],
   }
@@ -48,19 +55,39 @@ function stepsBefore({ file, line }: Rejection, { steps }: Order): number {
   return steps.findIndex(step => step.line === line && step.file === file)
 }
 
-function findingOf(claim: Claim, subject: Subject, order: Order): Finding {
+/** Counts the timers that fired between the sending of a message and its arrival. */
+function earlyTimersIn({ steps, causes, stamp }: Order): number {
+  let [count, firstSend] = [0, Infinity]
+  const arrivals = [...causes].sort(([a], [b]) => stamp(a) - stamp(b))
+  for (const step of steps.toReversed()) {
+    if (typeof step.action === 'string' || step.action.input.kind !== 'timer') continue
+    for (let last = arrivals.at(-1); last && stamp(last[0]) > stamp(step); last = arrivals.at(-1))
+      firstSend = Math.min(firstSend, stamp((arrivals.pop() as [Step, Step])[1]))
+    if (firstSend < stamp(step)) count++
+  }
+  return count
+}
+
+function findingOf(claim: Claim, subject: Subject, order: Order, ends: Ends): Finding {
   const { property, obstacle, notBinding, name } = claim
   if (obstacle) return { outcome: 'not judged', detail: obstacle }
-  const liveness = property && property.temporal !== 'always'
   try {
     const observer = new Observer(claim, subject)
-    if (liveness) return checkLiveness(property, observer, subject.history, order)
-    return checkSafety(observer, subject.history, order)
+    const run = [observer, subject.history, order, ends] as const
+    if (!property) return checkSafety(...run)
+    return match(property.temporal)
+      .returnType<Finding>()
+      .with('always', () => checkSafety(...run))
+      .with('sometimes', () => checkSometimes(property, ...run))
+      .with('leadsTo', 'eventually', 'always eventually', 'eventually always', () => checkLiveness(property, ...run))
+      .with('refines', () => ({ outcome: 'not judged', detail: unrefined }))
+      .exhaustive()
   } catch (error) {
     if (error instanceof Untraced) return { outcome: 'not judged', detail: error.message }
     if (!(error instanceof Breach)) throw error
     const detail = `${name} could not be evaluated: ${error.message}`
-    return { outcome: notBinding || liveness ? 'not judged' : 'undetermined', detail }
+    const canReject = !property || property.temporal === 'always' || property.deadline
+    return { outcome: canReject && !notBinding ? 'undetermined' : 'not judged', detail }
   }
 }
 

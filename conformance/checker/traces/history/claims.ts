@@ -136,8 +136,8 @@ function ofMonitor({ name, handlers }: TMachine, { model, groups, partial, incom
 }
 
 function ofProperty(property: TProperty, { model, groups, partial, incomplete }: Setting): Claim {
-  const { name, condition, goal, monitor } = property
-  const reads = [condition, ...(goal ? [goal] : [])].map(one => readsOf(one, monitor))
+  const { name, condition, goal, deadline, monitor } = property
+  const reads = [condition, goal, deadline].flatMap(one => (one ? readsOf(one, monitor) : []))
   const monitors = reads.some(one => one.monitors) ? model.monitors.map(one => one.name) : []
   const over = property.temporal === 'always' && monitors.length === 0 ? universalOver(condition) : undefined
   // It names its nodes one by one, so its evaluation shows whether one of them lacks a trace.

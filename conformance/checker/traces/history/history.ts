@@ -13,6 +13,8 @@ export interface Step {
   /** The index within its incarnation. */
   readonly index: number
   readonly time: number | undefined
+  /** For how long the process was paused just before this step. It is absent if the trace does not record pauses. */
+  readonly paused?: number
   /** The node with its configuration at this step. */
   readonly node: Node
   readonly action: OutsideInput | 'stop' | 'crash'

@@ -1,72 +1,89 @@
-import type { Obligation } from '../../../../src/explore/model/closed.ts'
 import { obligationsOf } from '../../../../src/explore/model/obligations.ts'
+import { type OpenGoal, OpenGoals, overdueText } from '../../../../src/explore/model/open-goals.ts'
 import type { TProperty } from '../../../../src/lang/typed.ts'
+import { siteOf } from '../properties.ts'
+import { timeText } from '../runtime/report.ts'
 import { Lattice } from './cuts.ts'
-import { type History, locationOf, type Step } from './history.ts'
+import type { Ends } from './ends.ts'
+import { type History, locationOf, rejectionAt, type Step } from './history.ts'
 import { interpret, leftBehind } from './local-states.ts'
 import type { Observer } from './observer.ts'
 import type { Order } from './order.ts'
+import { RunClock } from './run-clock.ts'
 import type { Finding } from './safety.ts'
 
-/** A finite run cannot violate `sometimes`, `eventually` or `leadsTo`. Reports which goals were met, and which were open at its end. */
-export function checkLiveness(property: TProperty, observer: Observer, history: History, order: Order): Finding {
-  // Stops after the last other step only end the run, and must not satisfy a goal.
-  const last = order.steps.findLastIndex(step => step.action !== 'stop')
-  const ends = order.steps.slice(0, order.by === 'messages' ? 0 : last).filter(step => step.action === 'stop')
-  const gone = new Set(ends.filter(step => history.get(step.node.self)?.at(-1) === step).map(step => step.node.self))
-  for (const node of leftBehind(history, observer.claim.model.world)) gone.add(node)
-  function* states(): Generator<Step> {
-    for (const { cut, step } of new Lattice(observer, interpret(history, { gone }), order).path()) {
-      observer.select(cut)
-      if (observer.settled(cut)) yield step
-    }
+/** Selects each state of one order of the run in the observer, and yields the step that has led to it. */
+function* statesOf(observer: Observer, history: History, order: Order, { down }: Ends): Generator<Step> {
+  const gone = new Set([...down, ...leftBehind(history, observer.claim.model.world)])
+  for (const { cut, step } of new Lattice(observer, interpret(history, { gone }), order).path()) {
+    observer.select(cut)
+    if (observer.settled(cut)) yield step
   }
-  if (property.temporal !== 'sometimes') return follow(property, observer, states())
-  for (const step of states())
-    if (observer.holds(property.condition, property.file)) return { outcome: 'seen', detail: `at ${locationOf(step)}` }
+}
+
+export function checkSometimes(
+  { condition, file }: TProperty,
+  observer: Observer,
+  history: History,
+  order: Order,
+  ends: Ends,
+): Finding {
+  for (const step of statesOf(observer, history, order, ends))
+    if (observer.holds(condition, file)) return { outcome: 'seen', detail: `at ${locationOf(step)}` }
   return { outcome: 'not seen', detail: 'in this run' }
 }
 
 /** The limit exists because each open goal is evaluated in each state. */
 const maxOpenGoals = 1_000
 
-function follow(property: TProperty, observer: Observer, states: Iterable<Step>): Finding {
-  const due = dueIn(property, observer)
-  const open = new Map<string, { readonly obligation: Obligation; readonly since: Step }>()
-  let lastMet: Step | undefined
-  let first = true
-  for (const step of states) {
-    if (first || property.temporal !== 'eventually')
-      for (const obligation of due())
-        if (!open.has(obligation.key)) open.set(obligation.key, { obligation, since: step })
-    first = false
-    for (const [key, { obligation }] of open) {
-      if (!obligation.met(observer.view)) continue
-      open.delete(key)
-      lastMet = step
-    }
-    if (open.size > maxOpenGoals)
+/** A finite run violates liveness only by missing a deadline. Otherwise this reports which goals were met, and which were open at its end. */
+export function checkLiveness(
+  property: TProperty,
+  observer: Observer,
+  history: History,
+  order: Order,
+  ends: Ends,
+): Finding {
+  const clock = property.deadline && RunClock.of(order)
+  if (property.deadline && !clock)
+    return { outcome: 'not judged', detail: 'a deadline needs timestamps from one clock, in every line' }
+  const goals = new OpenGoals<Step>(
+    property.temporal,
+    obligationsOf(property, () => observer.environment),
+  )
+  for (const step of statesOf(observer, history, order, ends)) {
+    const late = clock && goals.overdue(clock.at(step.time) - clock.slack)
+    if (late) return missed(property, late, observer, clock)
+    // A trace does not show when a node crashed, so the time of a goal counts from the latest moment.
+    const time = step.action === 'crash' ? (ends.crashedBy.get(locationOf(step)) ?? step.time) : step.time
+    goals.observe(observer.view, step, clock?.at(time) ?? 0)
+    if (goals.open.size > maxOpenGoals)
       return { outcome: 'not judged', detail: `more than ${maxOpenGoals} of its goals are open at ${locationOf(step)}` }
   }
-  const waiting = [...open.values()].map(
-    ({ obligation: { instance }, since }) => `${instance && `for ${instance} `}since ${locationOf(since)}`,
-  )
+  const late = clock && goals.overdue(clock.end - clock.slack)
+  return late ? missed(property, late, observer, clock) : atEnd(property, goals)
+}
+
+function missed(property: TProperty, late: OpenGoal<Step>, { claim }: Observer, clock: RunClock): Finding {
+  const step = clock.firstAfter(late.began + late.within + clock.slack)
+  const why = `${property.name} misses its deadline: ${overdueText(late, `${timeText(late.since.time ?? 0)} (${locationOf(late.since)})`)}`
+  if (claim.notBinding) return { outcome: 'not judged', detail: `${why}, but ${claim.notBinding}` }
+  const unsure =
+    claim.uncertainty ??
+    (claim.model.begins && `the model claims it only from ${claim.model.begins.name} on`) ??
+    clock.doubtIn(claim.model)
+  if (unsure) return { outcome: 'undetermined', detail: `${why}, but ${unsure}` }
+  const rejection = rejectionAt(step, { why, site: siteOf(property) })
+  return { outcome: 'violated', detail: `at ${locationOf(step)}`, rejection }
+}
+
+function atEnd({ temporal }: TProperty, { open, lastMet }: OpenGoals<Step>): Finding {
+  const waiting = [...open.values()].map(({ obligation, since }) => {
+    const instance = obligation.instance()
+    return `${instance && `for ${instance} `}since ${locationOf(since)}`
+  })
   const more = waiting.length > 3 ? `; and ${waiting.length - 3} more` : ''
   if (waiting.length > 0) return { outcome: 'open', detail: `at the end, ${waiting.slice(0, 3).join('; ')}${more}` }
   if (!lastMet) return { outcome: 'not triggered', detail: 'in this run' }
-  return {
-    outcome: 'met',
-    detail: `${property.temporal === 'eventually' ? '' : 'so far, last '}at ${locationOf(lastMet)}`,
-  }
-}
-
-/** Returns a function that lists the obligations that the current state triggers. */
-function dueIn(property: TProperty, observer: Observer): () => readonly Obligation[] {
-  const { each, condition, goal, file } = property
-  if (each) {
-    const obligations = obligationsOf(property, () => observer.environment)
-    return () => obligations(observer.view)
-  }
-  const only = { key: '', instance: '', met: () => observer.holds(goal ?? condition, file) }
-  return () => (!goal || observer.holds(condition, file) ? [only] : [])
+  return { outcome: 'met', detail: `${temporal === 'eventually' ? '' : 'so far, last '}at ${locationOf(lastMet)}` }
 }

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../../src/core/machine.ts'
 import type { Event } from '../../../../src/trace/format.ts'
 import type { LineLocation } from '../../../../src/trace/read.ts'
 import type { Incarnation, Replayed } from '../incarnation.ts'
+import { pausedBefore } from '../runtime/rules.ts'
 import { type Step, sentKeysOf } from './history.ts'
 
 /** Adds an event of a generated node to a history, after it has been replayed. */
@@ -24,6 +25,7 @@ export function record(
     incarnation: life.header.incarnation,
     index: event.index,
     time: event.time,
+    ...(life.header.observed && { paused: pausedBefore(event) }),
     node: life.configured(),
     action: outside ?? 'stop',
     kept,

@@ -45,9 +45,10 @@ export function runtimeChecker(
   time: number,
   tally: Tally,
   omissions: Omissions = noOmissions(),
+  more: (now: Readonly<Moment>) => readonly RuleChecker[] = () => [],
 ): RuntimeChecker {
   const now: Moment = { time, previous: time, awake: time }
-  const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally, omissions)
+  const checkers = isSimulated(opened.header, time) ? [] : [...checkersOf(opened, now, tally, omissions), ...more(now)]
   let paused = 0
   return {
     check: ({ time, input, seen = [] }, taken) => {

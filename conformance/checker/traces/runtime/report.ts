@@ -1,11 +1,15 @@
 import { counted } from '../../../../src/core/lists.ts'
 import type { TModel } from '../../../../src/lang/typed.ts'
-import { keepsOrder } from '../../../../src/lang/typed.ts'
 import type { Coverage, Gap, RuntimeSummary } from '../judgement.ts'
+import { permittedBy } from '../permitted.ts'
 
 /** A real run has times since 1970, and a simulated one since its beginning. */
+export function isRealTime(ms: number): boolean {
+  return ms > 1e11 && ms < 1e14
+}
+
 export function timeText(ms: number): string {
-  return ms > 1e11 && ms < 1e14 ? new Date(ms).toISOString() : `${ms} ms`
+  return isRealTime(ms) ? new Date(ms).toISOString() : `${ms} ms`
 }
 
 /** Each of Muster's own machines has many models, so their assumptions are summed up. */
@@ -16,16 +20,19 @@ export function assumptionsOf(model: TModel | undefined): RuntimeSummary['assump
       pauses: 'the models permit them',
       clocks: 'tickets and watchdogs assume a drift of at most a twelfth',
     }
-  const { lossy, duplicating, transport, faults, clocks, running } = model.world
+  const { name, world } = model
+  const { losses, duplicates, reorderings, pauses, earlyTimers } = permittedBy(world)
   const budget = (most: number, what: string): string =>
     most === 0 ? `no ${what}` : most === Infinity ? what : `${what} of at most ${most}`
-  const order = keepsOrder(transport) ? 'no reordering' : 'any reordering'
-  const isTimed = clocks !== undefined || running !== undefined
-  const rates = clocks?.drift ? `permits a drift of ${clocks.drift} in ${clocks.per}` : 'has no drift'
+  const permits = (most: number): string =>
+    `${name} ${most === 0 ? 'has none' : most === Infinity ? 'permits them' : `permits at most ${most}`}`
+  const order = reorderings === 0 ? 'no reordering' : 'any reordering'
+  const rates = world.clocks?.drift ? `permits a drift of ${world.clocks.drift} in ${world.clocks.per}` : 'has no drift'
   return {
-    network: `${model.name} has ${transport === 'soup' ? 'all three' : `${budget(lossy, 'loss')}, ${budget(duplicating, 'duplication')} and ${order}`}`,
-    pauses: `${model.name} ${isTimed && faults.pauses === 0 ? 'has none' : 'permits them'}`,
-    clocks: `${model.name} ${isTimed ? rates : 'has no clocks'}`,
+    network: `${name} has ${budget(losses, 'loss')}, ${budget(duplicates, 'duplication')} and ${order}`,
+    pauses: permits(pauses),
+    earlyTimers: permits(earlyTimers),
+    clocks: `${name} ${world.clocks || world.running ? rates : 'has no clocks'}`,
   }
 }
 
@@ -52,7 +59,7 @@ export function specialLines({ warnings = [], gaps = [], runtime, period }: Cove
 /** The lines of a report on the runtime and its environment. */
 export function runtimeLines({ runtime, period, nodes }: Coverage): string[] {
   if (!runtime || !period) return []
-  const { timers, saves, sends, agents, pauses, longestPause, assumptions } = runtime
+  const { timers, saves, sends, agents, pauses, longestPause, earlyTimers, assumptions } = runtime
   const counts = Object.entries({ timer: timers, save: saves, send: sends, 'agent result': agents })
   const checked = counts.flatMap(([what, count]) => (count > 0 ? [counted(count, what)] : []))
   return [
@@ -60,6 +67,9 @@ export function runtimeLines({ runtime, period, nodes }: Coverage): string[] {
     ...(checked.length > 0 ? [`runtime: ${checked.join(', ')} checked`] : []),
     ...(nodes.length > 1 ? [networkLine(runtime), clockLine(runtime)] : []),
     `pauses: ${pauses === 0 ? 'none' : `${pauses}, of up to ${longestPause} ms`} (${assumptions.pauses})`,
+    ...(earlyTimers === undefined
+      ? []
+      : [`timers that fired while a message was in flight: ${earlyTimers || 'none'} (${assumptions.earlyTimers})`]),
   ].map(line => `  ${line}`)
 }
 

@@ -2,9 +2,10 @@
  * The rules for the runtime around the reducers. A replay gives what each step asked for, and the observations of the next event give
  * what the process did. The manual has the same list: a test compares them.
  */
-import type { Named } from '../../../../src/core/machine.ts'
+import type { Named, Site } from '../../../../src/core/machine.ts'
 import type { NodeState, NodeStep } from '../../../../src/core/stack.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
+import type { Event } from '../../../../src/trace/format.ts'
 import type { Observation } from '../../../../src/trace/observations.ts'
 
 export const rules = {
@@ -31,11 +32,14 @@ export const rules = {
     'A signal follows from its reading: the time, the records of the last daemon, the fencing levels and host lists, an exit code or a grant.',
   changeTold:
     'The machines are told when a disk fails, fills up or is slow, when the clock is stepped, and when a connection closes.',
+  inTime: 'A goal is met within the deadline that the spec states for it, apart from pauses of the process.',
 } as const
 
 export interface Fault {
   readonly rule: keyof typeof rules
   readonly why: string
+  /** The statement of the spec that the rule has checked. */
+  readonly site?: Site
 }
 
 /** A replayed step. */
@@ -93,6 +97,11 @@ export interface RuleChecker {
 
 /** Allows for stalls that are too short to be observed, when a delay begins and when it ends. */
 export const lateSlack = 1000
+
+/** For how many milliseconds the process was paused since its previous event. */
+export function pausedBefore({ seen = [] }: Event): number {
+  return seen.reduce((sum, one) => sum + (one.kind === 'pause' ? one.ms : 0), 0)
+}
 
 /** Shorter stalls are not counted. */
 const shortestPause = 500
