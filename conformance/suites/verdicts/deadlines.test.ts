@@ -50,7 +50,7 @@ test('a start whose agent never begins is rejected', () =>
 
 test.each([
   ['changeAnswered', /request = \d+/, 1, 'StoredChecked'],
-  ['changeStored', /revision = Revision/, 2, 'SaveEnded'],
+  ['changeStored', /revision = \(ring/, 2, 'SaveEnded'],
 ])('%s is missed by a change that never learns of its save', async (name, awaited, size, answer) => {
   const change = { at: 10_000, kind: 'standby', on: ['a1'], ms: 1000 }
   await expectMissed(name, awaited, trialOf(spec, [change, noFault], size), withholding(9000, answer))
