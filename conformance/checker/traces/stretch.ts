@@ -25,6 +25,8 @@ export interface Stretch extends Opened {
   offset: number
   /** Whether the node is known to have taken unrecorded steps before it. */
   hasLostPast: boolean
+  /** The highest incarnation that the node had before its count of starts last fell back. */
+  readonly formerCount: number
 }
 
 interface Beginning extends Pick<Stretch, 'at' | 'release' | 'previous'> {
@@ -41,7 +43,10 @@ export function newStretch(opened: Opened, { at, release, previous, time, offset
   // A machine may boot with its clock set back.
   const least = previous && time !== undefined ? previous.time + previous.offset - time : -Infinity
   const clocks = { time: time ?? 0, clockStep, offset: Math.max(offset ?? inherited, least) }
-  return { ...opened, ...clocks, at, release, previous, phase: 'pending', hasLostPast: false }
+  const fellFrom =
+    previous && !isSameClock && incarnation <= previous.header.incarnation ? previous.header.incarnation : -Infinity
+  const formerCount = Math.max(previous?.formerCount ?? -Infinity, fellFrom)
+  return { ...opened, ...clocks, at, release, previous, formerCount, phase: 'pending', hasLostPast: false }
 }
 
 /** Whether the node's state folder was lost, replaced or restored from a copy before this stretch. */
@@ -112,6 +117,9 @@ export function lifeOf(stretch: Stretch, inputs: Inputs): Incarnation {
   const { previous, hasLostPast, release } = stretch
   // A new release may migrate the stored state.
   const knowsDisk = isNextStart(stretch) && !hasLostPast && previous?.release === release
-  stretch.life = beginIncarnation(stretch, knowsDisk ? previous.life?.onDisk() : undefined, inputs)
+  const disk = knowsDisk ? previous.life?.onDisk() : undefined
+  // A copy of a state folder that was lost since may happen to continue the new count of starts.
+  const mayBeCopy = stretch.header.incarnation <= stretch.formerCount + 1
+  stretch.life = beginIncarnation(stretch, disk && mayBeCopy ? { ...disk, mayBeLater: () => true } : disk, inputs)
   return stretch.life
 }

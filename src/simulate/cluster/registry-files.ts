@@ -1,6 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { memberId } from '../../formats/booth/address.ts'
 import type { BoothConf, Member } from '../../formats/booth/booth-conf.ts'
+import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { type MembersStatus, membersStatus } from '../../runtime/tickets/members/status.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
 import type { Fault } from './schedule.ts'
@@ -49,13 +50,17 @@ function listedIn(world: World, file: string): [Machine, Member][] {
   )
 }
 
+function shortened(ticket: TicketConf): TicketConf {
+  const written = new Map(ticket.written).set('expire', { at: ticket.at, value: '7' })
+  written.delete('acquire-after')
+  return { ...ticket, written, expire: 7000, acquireAfter: 0 }
+}
+
 /** The booth.conf that a member would read now. All nodes of a site have the same. */
 export function fileAt(world: World, host: Machine): BoothConf {
   const first = world.setup.booth?.conf as BoothConf
   const isShorter = world.setup.booth?.unequal && host.site !== world.sites[0]
-  const conf = isShorter
-    ? { ...first, tickets: first.tickets.map(one => ({ ...one, expire: 7000, acquireAfter: 0 })) }
-    : first
+  const conf = isShorter ? { ...first, tickets: first.tickets.map(shortened) } : first
   const file = host.boothFile ?? (spareArbitrators.includes(host.name) ? 'five' : undefined)
   return file === undefined ? conf : { ...conf, members: listedIn(world, file).map(([, member]) => member) }
 }
