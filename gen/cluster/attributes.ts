@@ -745,6 +745,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   name: 'Attributes',
   module: 'cluster/attributes',
   hash: $hashes['cluster/attributes.Attributes'],
+  imports: '6d2b2c5d211dc9cc',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

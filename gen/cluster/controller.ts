@@ -6079,6 +6079,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   name: 'Controller',
   module: 'cluster/controller',
   hash: $hashes['cluster/controller.Controller'],
+  imports: '4b128f718183a49d',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

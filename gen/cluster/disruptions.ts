@@ -838,6 +838,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
   hash: $hashes['cluster/disruptions.NoNeedlessDisruption'],
+  imports: 'ba2b57c0cf1b3e8a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -209,6 +209,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
   hash: $hashes['cluster/dry-runs.DryRunHolds'],
+  imports: 'f34f01a2b115ebee',
   config: settings.fields,
   phases: [],
   state: rules.state,

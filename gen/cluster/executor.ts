@@ -662,6 +662,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   name: 'Executor',
   module: 'cluster/executor',
   hash: $hashes['cluster/executor.Executor'],
+  imports: '02326ae7ec59299f',
   config: settings.fields,
   phases: [],
   state: rules.state,

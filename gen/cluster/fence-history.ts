@@ -471,6 +471,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   name: 'FenceHistory',
   module: 'cluster/fence-history',
   hash: $hashes['cluster/fence-history.FenceHistory'],
+  imports: 'c8b2026b38e1096f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1582,6 +1582,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   name: 'Fencer',
   module: 'cluster/fencer',
   hash: $hashes['cluster/fencer.Fencer'],
+  imports: 'd99f4ed6fec75fd8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -776,6 +776,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   name: 'Leases',
   module: 'cluster/leases',
   hash: $hashes['cluster/leases.Leases'],
+  imports: '3a2769ea3474762e',
   config: settings.fields,
   phases: [],
   state: rules.state,

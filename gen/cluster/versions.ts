@@ -165,6 +165,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   name: 'Versions',
   module: 'cluster/versions',
   hash: $hashes['cluster/versions.Versions'],
+  imports: '86908adff0973def',
   config: settings.fields,
   phases: [],
   state: rules.state,

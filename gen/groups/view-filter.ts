@@ -1543,6 +1543,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   name: 'ViewFilter',
   module: 'groups/view-filter',
   hash: $hashes['groups/view-filter.ViewFilter'],
+  imports: '43a5b45c305ec0f7',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

@@ -3028,6 +3028,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   name: 'Parent',
   module: 'satellite/parent',
   hash: $hashes['satellite/parent.Parent'],
+  imports: 'df2a26863793ba37',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -136,6 +136,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   name: 'ParentWords',
   module: 'satellite/stacks',
   hash: $hashes['satellite/stacks.ParentWords'],
+  imports: '8766c7efd19cd401',
   config: settings.fields,
   phases: [],
   state: rules.state,

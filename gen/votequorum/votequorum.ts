@@ -1678,6 +1678,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   name: 'Votequorum',
   module: 'votequorum/votequorum',
   hash: $hashes['votequorum/votequorum.Votequorum'],
+  imports: 'aad1ac1ef15a4a7b',
   config: settings.fields,
   phases: [],
   state: rules.state,

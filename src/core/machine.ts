@@ -96,8 +96,10 @@ export interface Machine<C = unknown, S extends MachineState = MachineState, V e
   readonly name: string
   /** The module, as a path below spec/ without its ending: `votequorum`, `examples/raft`. */
   readonly module: string
-  /** A hash of the machine's text and of everything it uses. Equal hashes imply equal behaviour. */
+  /** A hash of the machine's text and of everything it uses. With equal `imports`, equal hashes imply equal behaviour. */
   readonly hash: string
+  /** A digest of the imports whose names several modules declare. */
+  readonly imports?: string
   readonly config: readonly ConfigField[]
   readonly phases: readonly string[]
   readonly state: readonly StateField[]
@@ -148,3 +150,11 @@ export class Breach extends Error {
 }
 
 export type { Field, Shape }
+
+/** Whether generated code is that of this version of its machine. */
+export function isGeneratedFrom(
+  { hash, imports }: AnyMachine,
+  declared: { readonly hash: string; readonly imports: string | undefined },
+): boolean {
+  return hash === declared.hash && imports === declared.imports
+}

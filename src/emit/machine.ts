@@ -304,6 +304,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   const members: Doc[] = [
     ...[`kind: ${quoted(machine.kind)}`, `name: ${quoted(machine.name)}`, `module: ${quoted(machine.module)}`],
     `hash: ${hash}`,
+    ...(machine.imports === undefined ? [] : [`imports: ${quoted(machine.imports)}`]),
     `config: ${settings}.fields`,
     ['phases: ', bracketed('[', machine.phases.map(quoted), ']')],
     `state: ${rules}.state`,

@@ -26,7 +26,32 @@ export function reaches(
   return false
 }
 
-/** Whether this is the type of a model's node, or of a collection of those. */
-function hasNodes(type: Type): boolean {
-  return type.kind === 'view' || ('of' in type && hasNodes(type.of))
+/** Whether a value of this type can contain a node of a model. Types may be recursive. */
+function hasNodes(type: Type, seen: Set<Type> = new Set()): boolean {
+  if (seen.has(type)) return false
+  seen.add(type)
+  const inFields = (fields: readonly { readonly shape: Type }[]): boolean =>
+    fields.some(one => hasNodes(one.shape, seen))
+  switch (type.kind) {
+    case 'view':
+      return true
+    case 'option':
+    case 'list':
+    case 'set':
+      return hasNodes(type.of, seen)
+    case 'map':
+      return hasNodes(type.key, seen) || hasNodes(type.of, seen)
+    case 'record':
+      return inFields(type.fields)
+    case 'enum':
+      return type.cases.some(one => inFields(one.fields))
+    case 'bool':
+    case 'int':
+    case 'text':
+    case 'duration':
+    case 'float32':
+    case 'node':
+    case 'opaque':
+      return false
+  }
 }

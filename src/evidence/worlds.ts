@@ -10,9 +10,9 @@ function budget(world: TWorld, fault: keyof TWorld['faults'], scheduled?: string
 }
 
 /** Without clocks, a message may take any time, unless no timer can fire while it is in flight. */
-function delays({ transport, clocks, running, delay, timersEarly }: TWorld): boolean {
+function delays({ transport, clocks, running, delay, timersEarly, timerBudgets = [] }: TWorld): boolean {
   if (transport === 'none' || transport === 'views') return false
-  if (!clocks && !running) return timersEarly > 0
+  if (!clocks && !running) return timersEarly > 0 || timerBudgets.some(one => one.most > 0)
   return !(delay?.most.kind === 'literal' && delay.most.value === 0)
 }
 
@@ -72,6 +72,7 @@ export function racesOf(model: TModel): string | undefined {
   if (world.oneOrder) return 'messages race with nothing'
   if (!delays(world)) return 'no timeout races a message'
   if (world.clocks) return 'timeouts race messages as far as their durations allow'
+  if (world.timerBudgets) return 'some timers race messages'
   if (!Number.isFinite(world.timersEarly)) return 'timeouts race messages'
   return world.timersEarly === 1 ? 'one timeout may race a message' : `${world.timersEarly} timeouts may race messages`
 }

@@ -166,14 +166,12 @@ function reductionOf(
   const { classes, telling, idle }: Exchangeable = symmetry ? exchangeable(model, closed) : { classes: [], telling: [] }
   const ids = (one: readonly number[]) => one.map(i => closed.nodes[i]?.self).join(', ')
   for (const one of classes) notes.push(`symmetry: nodes ${ids(one)} are interchangeable`)
+  const reasons = [...new Set(telling.map(one => `${one.file}:${one.span.line} ${one.what}`))]
   if (symmetry && classes.length === 0)
     notes.push(
-      telling.length === 0
+      reasons.length === 0
         ? 'symmetry: no two nodes are interchangeable in this model'
-        : `symmetry: none, since ${telling
-            .slice(0, 3)
-            .map(one => `${one.file}:${one.span.line} ${one.what}`)
-            .join('; ')}${telling.length > 3 ? ` and ${telling.length - 3} more` : ''}`,
+        : `symmetry: none, since ${reasons.slice(0, 3).join('; ')}${reasons.length > 3 ? ` and ${reasons.length - 3} more` : ''}`,
     )
   if (classes.length === 0 && !partialOrder) return { notes }
   if (classes.length > 0 && closed.properties.some(isLive)) notes.push('symmetry: liveness is checked on all states')

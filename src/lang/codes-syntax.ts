@@ -80,9 +80,9 @@ export const syntaxCodes: Readonly<Record<string, CodeText>> = {
     right: 'fn later(t: int, step: int): int = t + 1\n',
   },
   MU009: {
-    title: 'nested too deeply',
+    title: 'too large, or nested too deeply',
     explanation:
-      'Brackets may be nested 200 deep, and a syntax tree may be 400 nodes deep. Extract a part into a `const` or `fn`.',
+      'A file may have 2,000,000 characters, and a declaration 50,000 tokens. Brackets may be nested 200 deep, and a syntax tree may be 400 nodes deep. Extract a part into a `const` or `fn`.',
     wrong: `const zero: int = ${'('.repeat(201)}0${')'.repeat(201)}\n`,
     right: 'const zero: int = (0)\n',
   },

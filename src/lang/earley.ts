@@ -1,6 +1,7 @@
 import nearley from 'nearley'
 import { accepts, type Column, type Rules } from './expected.ts'
 import grammar from './grammar.gen.ts'
+import { withLinearRepetitions } from './repetitions.ts'
 import type { Token } from './token.ts'
 
 export type Outcome =
@@ -9,6 +10,8 @@ export type Outcome =
   | { readonly kind: 'stuck'; readonly at: number; readonly column: Column; readonly rules: Rules }
   /** The Earley column at this token exceeds `maxColumnStates`, so the text is nested too deeply. */
   | { readonly kind: 'deep'; readonly at: number }
+  /** The declaration has more than `maxTokens`. */
+  | { readonly kind: 'long'; readonly at: number }
 
 export type Start = 'file' | 'expr'
 
@@ -18,7 +21,7 @@ export interface Range {
   readonly to: number
 }
 
-const compiled = grammar as unknown as nearley.CompiledRules
+const compiled = withLinearRepetitions(grammar as unknown as nearley.CompiledRules)
 const grammars: Partial<Record<Start, nearley.Grammar>> = {}
 
 /** Builds the grammar lazily, since a run with cached syntax trees parses nothing. */
@@ -29,6 +32,8 @@ function grammarOf(start: Start): nearley.Grammar {
 
 /** Columns of the shipped specs hold up to 82 states; each level of right-nested text (`not not …`) adds one to six. */
 const maxColumnStates = 1500
+/** The parser retains some kilobytes for each token of a declaration. */
+export const maxTokens = 50_000
 
 /**
  * Parses a range of tokens. Each token is tested before nearley receives it, because nearley's own error report takes seconds on a long
@@ -48,7 +53,7 @@ export function earley(start: Start, tokens: readonly Token[], { from, to }: Ran
       column = table[current] as Column
       deep = column.states.length > maxColumnStates
       const token = tokens[at]
-      if (deep || !token || at >= to || !accepts(column, token)) return undefined
+      if (deep || !token || at >= to || at - from >= maxTokens || !accepts(column, token)) return undefined
       at++
       return token
     },
@@ -56,6 +61,7 @@ export function earley(start: Start, tokens: readonly Token[], { from, to }: Ran
   const parser = new nearley.Parser(grammarOf(start), { lexer: feed as unknown as nearley.Lexer })
   parser.feed('')
   if (deep) return { kind: 'deep', at: at - 1 }
+  if (at < to && at - from >= maxTokens) return { kind: 'long', at: from }
   const results = at === to ? parser.results : []
   if (results.length > 1) throw new Error(`invariant: the grammar gives ${results.length} parses`)
   if (results.length === 1) return { kind: 'parsed', tree: results[0] }

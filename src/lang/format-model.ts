@@ -101,7 +101,11 @@ function clauseDoc(trivia: Trivia, clause: WorldClause): Doc {
       return ['links ', clause.transport, options]
     }
     case 'faults':
-      return clause.fault + budget(clause.most)
+      return [clause.fault + budget(clause.most), clause.at ? [' at ', namesDoc(trivia, clause.at)] : '']
+    case 'timerEarly': {
+      const head: Doc = ['timer ', namesDoc(trivia, clause.timers), ` early${budget(clause.most)}`]
+      return clause.peer ? [head, ' unless ', identDoc(trivia, clause.peer), ' down'] : head
+    }
     case 'timersEarly':
       return `timers early${budget(clause.most)}`
     case 'clocks': {

@@ -223,9 +223,11 @@ outcome -> ("holds" | "vacuous" | "incomplete") {% d => node(d, { kind: 'verdict
         {% d => node(d, { kind: 'violated', property: d[1], steps: maybe(d[2], 1)?.value }) %}
 world -> "links" ("datagram" | "soup" | "fifo" | "stream") ("," link):*
         {% d => node(d, { kind: 'links', transport: d[1][0].text, options: d[2].map((p: any) => p[1]) }) %}
-      | ("partitions" | "kills" | "crashes" | "restarts" | "reboots" | "pauses" | "cuts" | "abandoned" | "faults") budget:?
-        {% d => node(d, { kind: 'faults', fault: d[0][0].text, most: d[1]?.n }) %}
+      | ("partitions" | "kills" | "crashes" | "restarts" | "reboots" | "pauses" | "cuts" | "abandoned" | "faults") budget:? ("at" anyNames):?
+        {% d => node(d, { kind: 'faults', fault: d[0][0].text, most: d[1]?.n, at: maybe(d[2], 1) }) %}
       | "timers" "early" budget {% d => node(d, { kind: 'timersEarly', most: d[2].n }) %}
+      | "timer" words "early" budget:? ("unless" word "down"):?
+        {% d => node(d, { kind: 'timerEarly', timers: d[1], most: d[3]?.n, peer: maybe(d[4], 1) }) %}
       | "clocks" "untimed" {% d => node(d, { kind: 'clocks' }) %}
       | "clocks" "timed" "," "tick" %duration drift:? {% d => node(d, { kind: 'clocks', timed: { tick: d[4].value, drift: d[5]?.drift } }) %}
       | "clocks" "running" "," "every" %duration ".." %duration ("," told):*

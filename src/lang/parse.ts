@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
+import { count } from '../core/lists.ts'
 import { attachComments, docLine } from './comments.ts'
-import { earley, type Outcome, type Start } from './earley.ts'
+import { earley, maxTokens, type Outcome, type Start } from './earley.ts'
 import { lex } from './lexer.ts'
 import { itemStarts, lateUse, nextItem, syntaxError } from './syntax-error.ts'
 import type { Token } from './token.ts'
@@ -19,12 +20,15 @@ export interface Parsed {
 const maxTreeDepth = 400
 /** Parsing stops after this many errors. */
 const maxErrors = 50
+const maxCharacters = 2_000_000
 
 /**
  * Parses one file, and never throws on invalid input. After an error it resumes at the next declaration that begins a line, so that one
  * pass reports several errors.
  */
 export function parse(text: string, file: string): Parsed {
+  if (text.length > maxCharacters)
+    return { tree: undefined, diagnostics: [tooLarge(file, nowhere, 'file', `${count(maxCharacters)} characters`)] }
   const lexed = lex(text, file)
   const state: ParseState = { start: 'file', file, tokens: lexed.tokens, found: [...lexed.diagnostics] }
   const { uses, items } = readItems(state)
@@ -79,7 +83,7 @@ function readItems(state: ParseState): Pick<FileTree, 'uses' | 'items'> {
     const start = from
     let to: number = cuts.find(cut => cut > start) ?? tokens.length
     let outcome = earley('file', tokens, { from, to })
-    if (outcome.kind !== 'parsed' && to < tokens.length) {
+    if (outcome.kind !== 'parsed' && outcome.kind !== 'long' && to < tokens.length) {
       // The apparent start of the next declaration may belong to this one.
       to = tokens.length
       outcome = earley('file', tokens, { from, to })
@@ -103,12 +107,26 @@ function reportOutcome({ start, file, tokens, found }: ParseState, outcome: Outc
     return
   }
   const token = tokens[outcome.at]
-  if (outcome.kind === 'deep') found.push({ ...nestedTooDeeply, file, span: (token ?? tokens[from])?.span ?? nowhere })
+  if (outcome.kind === 'long')
+    found.push(tooLarge(file, token?.span ?? nowhere, 'declaration', `${count(maxTokens)} tokens`))
+  else if (outcome.kind === 'deep')
+    found.push({ ...nestedTooDeeply, file, span: (token ?? tokens[from])?.span ?? nowhere })
   // The lexer has reported invalid tokens already.
   else if (token?.type !== 'bad') found.push(syntaxError({ ...outcome, start, tokens, from, file }))
 }
 
 const nowhere = { start: 0, end: 0, line: 1, column: 1 }
+function tooLarge(file: string, span: Diagnostic['span'], what: string, limit: string): Diagnostic {
+  return {
+    severity: 'error',
+    code: 'MU009',
+    message: `this ${what} has more than ${limit}`,
+    hint: 'split it',
+    file,
+    span,
+  }
+}
+
 const nestedTooDeeply = {
   severity: 'error',
   code: 'MU009',

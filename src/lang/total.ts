@@ -56,13 +56,14 @@ function isTotalStep(expr: TExpr): boolean {
     case 'viewId':
     case 'viewUp':
     case 'viewPaused':
-    case 'viewOf':
     case 'group':
     case 'healed':
     case 'connected':
     case 'inFlight':
     case 'monitorField':
       return true
+    case 'viewOf':
+      return expr.id.kind === 'literal'
   }
 }
 

@@ -66,10 +66,22 @@ export type WorldClause =
     })
   /**
    * `partitions <= 1`, `kills <= 1`, `crashes <= 1`, `reboots <= 1`, `pauses <= 1`, `cuts <= 1` (one-way). Without a number, the fault
-   * is unbounded.
+   * is unbounded. `at` names the groups whose nodes may have it.
    */
-  | (TreeNode & { readonly kind: 'faults'; readonly fault: Fault | 'kills'; readonly most?: number })
+  | (TreeNode & {
+      readonly kind: 'faults'
+      readonly fault: Fault | 'kills'
+      readonly most?: number
+      readonly at?: readonly Ident[]
+    })
   | (TreeNode & { readonly kind: 'timersEarly'; readonly most: number })
+  /** `timer silence early <= 0 unless peer down`. */
+  | (TreeNode & {
+      readonly kind: 'timerEarly'
+      readonly timers: readonly Ident[]
+      readonly most?: number
+      readonly peer?: Ident
+    })
   | (TreeNode & {
       readonly kind: 'clocks'
       /** `drift 1 in 10`: in each tick a clock gains or loses at most a tenth of it. */

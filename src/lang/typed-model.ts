@@ -1,7 +1,8 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { RecordShape } from '../core/shape.ts'
 import type { Act, Fault, MutantDecl } from './tree.ts'
-import type { TExpr, TMachine, TProperty, TStack } from './typed-machine.ts'
+import type { TExpr } from './typed-code.ts'
+import type { TMachine, TProperty, TStack } from './typed-machine.ts'
 
 /** Models, mutants and scenarios, checked. */
 
@@ -77,8 +78,12 @@ export interface TWorld {
   readonly faults: Readonly<Record<Fault, number>>
   /** Crashes are those of a real process (`kills`). They draw on the budget `crashes`. */
   readonly kills?: true
+  /** The faults that only these nodes may have. */
+  readonly faultsAt?: Readonly<Partial<Record<NodeFault, readonly number[]>>>
   /** `Infinity` when not given: timers may fire at any time. */
   readonly timersEarly: number
+  /** The timers that have a budget of their own instead. Absent if there are none. */
+  readonly timerBudgets?: readonly TTimerBudget[]
   /** Timed clocks: a tick in milliseconds, in which each clock gains or loses at most `drift` parts in `per` of it. */
   readonly clocks?: { readonly tick: number; readonly drift: number; readonly per: number }
   /**
@@ -112,6 +117,22 @@ export interface TWorld {
     /** Each member of a new ring receives this once, in any order, and possibly after the multicasts of others. */
     readonly turns?: RecordShape
   }
+}
+export type NodeFault = 'crashes' | 'reboots' | 'pauses'
+export function mayHave({ faultsAt }: TWorld, fault: NodeFault, node: number): boolean {
+  return faultsAt?.[fault]?.includes(node) ?? true
+}
+/** How often the timers of one name may fire while messages are in flight. */
+export interface TTimerBudget {
+  readonly machine: string
+  readonly timer: RecordShape
+  readonly most: number
+  /** The timer's parameter that names a node. While that node is down, the timer is not early. */
+  readonly peer?: string
+}
+/** Whether some timer has a limit on firing while messages are in flight. */
+export function limitsEarlyTimers({ timersEarly, timerBudgets = [] }: TWorld): boolean {
+  return [timersEarly, ...timerBudgets.map(one => one.most)].some(Number.isFinite)
 }
 /** Whether the messages from one node to another arrive in the order of sending. */
 export function keepsOrder(transport: TWorld['transport']): boolean {

@@ -92,6 +92,9 @@ export function findingText(finding: Finding, ink: Colours): string[] {
     ...wrapped(`      ${finding.text}`, 6).map(ink.dim),
     ...steps,
     ...(finding.witness ? wrapped(`      now ${finding.property} is false for ${finding.witness}`, 8) : []),
+    ...(finding.starvedTimers
+      ? wrapped(`      timers that the cycle starves: ${finding.starvedTimers.join(', ')}`, 8)
+      : []),
     ...(finding.missingFairness
       ? wrapped(`      missing fairness, if a real node has it: ${finding.missingFairness.join(', or ')}`, 8)
       : []),

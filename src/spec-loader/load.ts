@@ -5,6 +5,7 @@ import { statSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
+import { isGeneratedFrom } from '../core/machine.ts'
 import { readNamedText } from '../formats/input/files.ts'
 import { type Checked, checkParsed, parsedFiles, type SpecFile } from '../lang/check-parsed.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
@@ -232,7 +233,7 @@ export async function linkMachines(program: TProgram): Promise<(name: string) =>
     const typed = known.get(name)
     if (!typed) throw new Error(`no machine ${name}`)
     const made = generated.get(name)
-    const one = made && made.hash === typed.hash ? withSourceSites(made, typed) : interpretMachine(typed, program)
+    const one = made && isGeneratedFrom(made, typed) ? withSourceSites(made, typed) : interpretMachine(typed, program)
     provideExterns(one)
     linked.set(name, one)
     return one

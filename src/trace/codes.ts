@@ -7,8 +7,9 @@ export const traceCodes: Readonly<Record<string, { readonly title: string; reado
       'Each line of a trace is one JSON object. Only the last line of an incarnation may be truncated, as happens in a crash.',
   },
   TR002: {
-    title: 'A line is too long, or not UTF-8',
-    explanation: 'A line of a trace has at most 64 MiB, and is UTF-8. Any other line is rejected before it is parsed.',
+    title: 'A line is too long, too deeply nested, or not UTF-8',
+    explanation:
+      'A line of a trace has at most 64 MiB, is nested at most 400 deep, and is UTF-8. Any other line is rejected before it is parsed.',
   },
   TR003: {
     title: 'A line does not have the form of a header or an event',

@@ -18,3 +18,13 @@ test('a message that was refused as too large is read back, and what came after 
   writeFileSync(file, [header, event(0, refused), event(1, { kind: 'CpgLeave', client: 1 }), ''].join('\n'))
   expect([...readTrace(file)].map(line => line.kind)).toEqual(['header', 'event', 'event'])
 })
+
+test('a line that is nested past the limit is refused, and brackets in a text do not count', () => {
+  const file = path.join(folder, 'deep.jsonl')
+  const codesOf = (line: string) => {
+    writeFileSync(file, `${line}\n`)
+    return [...readTrace(file)].flatMap(one => (one.kind === 'problem' ? one.diagnostic.code : []))
+  }
+  expect(codesOf(`{"a":${'['.repeat(100_000)}${']'.repeat(100_000)}}`)).toContain('TR002')
+  expect(codesOf(`{"a":"\\"${'['.repeat(100_000)}"}`)).not.toContain('TR002')
+})

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import type { Diagnostic } from '../core/diagnostic.ts'
+import { maxDepth, tooDeepAt } from './depth.ts'
 import { misformed } from './envelope.ts'
 import { compactVersion, type Event, formatVersion, type Header, longestLine } from './format.ts'
 import { firstError, offsetOf } from './json-offset.ts'
@@ -96,6 +97,12 @@ function lineOf(raw: RawLine, compact: boolean): Line {
 }
 
 function parseLine(at: LineLocation, compact: boolean): Line {
+  const deep = tooDeepAt(at.text)
+  if (deep !== undefined)
+    return {
+      kind: 'problem',
+      diagnostic: diagnostic(at, 'TR002', deep, `the line is nested more than ${maxDepth} deep`),
+    }
   let json: unknown
   try {
     json = JSON.parse(at.text)

@@ -27,8 +27,7 @@ import type { Violation } from './property-checker.ts'
 import { PropertyCheckers } from './property-checkers.ts'
 import { whyGap, whyStuck } from './rejection.ts'
 import { runtimeChecker } from './runtime/check.ts'
-import { deadlineRules } from './runtime/deadlines.ts'
-import type { Moment, RuleChecker } from './runtime/rules.ts'
+import { deadlinesOf } from './runtime/deadlines.ts'
 import { type Follower, type Located, ReplayedEvent, type Selection } from './selection.ts'
 import { instantOf } from './sites/clocks.ts'
 import {
@@ -232,7 +231,7 @@ export class Pass {
     stretch.hasLostPast ||= lostTail === true
     stretch.phase = 'running'
     stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally, this.#extent.omissions, now =>
-      this.#deadlinesOf(stretch, now),
+      deadlinesOf(stretch, now, this.#extent.deadlines),
     )
     const gap = gapBefore(stretch)
     if (gap) this.#extent.gap(gap)
@@ -254,14 +253,6 @@ export class Pass {
     }
     const failed = this.#checkers.of(stretch)?.stateLost?.(header.node)
     return failed && this.#verdicts.undetermined([`${failed.property}: ${failed.why}`], [])
-  }
-
-  /** Only a daemon that records its pauses is held to the deadlines of Muster's own machines. */
-  #deadlinesOf(stretch: Stretch, now: Readonly<Moment>): RuleChecker[] {
-    const { header, release } = stretch
-    if (!header.observed || header.model !== undefined || !release.deadlines) return []
-    const life = lifeOf(stretch, this.#inputs)
-    return [deadlineRules(release.deadlines, () => life.configured(), now, this.#extent.deadlines)]
   }
 
   // ---------------------------------------------------------------- events

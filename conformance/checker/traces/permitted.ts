@@ -1,4 +1,4 @@
-import { keepsOrder, type TWorld } from '../../../src/lang/typed.ts'
+import { keepsOrder, limitsEarlyTimers, type TWorld } from '../../../src/lang/typed.ts'
 
 /** How often a model lets each of these happen. They are the things that a report counts in a run. */
 export interface Permitted {
@@ -36,6 +36,10 @@ const clauses: { readonly [Part in keyof TWorld]-?: Clause } = {
   lossy: ({ lossy }) => ({ losses: lossy }),
   duplicating: ({ duplicating }) => ({ duplicates: duplicating }),
   timersEarly: ({ timersEarly }) => (timersEarly < Infinity ? { earlyTimers: timersEarly, pauses: 0 } : {}),
+  timerBudgets: (world, { earlyTimers }) => ({
+    earlyTimers: (world.timerBudgets ?? []).reduce((sum, one) => sum + (one.peer ? Infinity : one.most), earlyTimers),
+    ...(limitsEarlyTimers(world) && { pauses: 0 }),
+  }),
   oneOrder: ({ oneOrder }) => (oneOrder ? deliversFirst : {}),
   views: ({ views }) => (views ? deliversFirst : {}),
   clocks: ({ clocks }) => (clocks ? { pauses: 0 } : {}),
@@ -43,6 +47,7 @@ const clauses: { readonly [Part in keyof TWorld]-?: Clause } = {
   faults: ({ faults }, before) => withPauses(before, Math.min(faults.pauses, faults.faults)),
   schedule: ({ schedule }, before) => withPauses(before, schedule.filter(one => one.kind === 'pause').length),
   delay: noEffect,
+  faultsAt: noEffect,
   kills: noEffect,
   notice: noEffect,
   gone: noEffect,

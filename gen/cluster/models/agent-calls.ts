@@ -202,6 +202,7 @@ export const Instances: Machine<InstancesConfig, InstancesState, {
   name: 'Instances',
   module: 'cluster/models/agent-calls',
   hash: $hashes['cluster/models/agent-calls.Instances'],
+  imports: 'bfcf756c450d2bda',
   config: settings.fields,
   phases: [],
   state: rules.state,

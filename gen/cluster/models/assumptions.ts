@@ -172,6 +172,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
   hash: $hashes['cluster/models/assumptions.CarelessOperator'],
+  imports: 'cfd99a0c1d68fea3',
   config: settings.fields,
   phases: [],
   state: rules.state,

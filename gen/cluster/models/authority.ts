@@ -112,6 +112,7 @@ export const HeirsRecord: Machine<HeirsRecordConfig, HeirsRecordState, {
   name: 'HeirsRecord',
   module: 'cluster/models/authority',
   hash: $hashes['cluster/models/authority.HeirsRecord'],
+  imports: '0993775bcbc0f240',
   config: settings.fields,
   phases: [],
   state: rules.state,

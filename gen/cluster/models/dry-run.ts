@@ -243,6 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
   hash: $hashes['cluster/models/dry-run.Forecaster'],
+  imports: '54a9f734f2bde4d2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -259,6 +259,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   name: 'Writer',
   module: 'cluster/models/edits',
   hash: $hashes['cluster/models/edits.Writer'],
+  imports: 'c7f80d9bd8395373',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -198,6 +198,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
   hash: $hashes['cluster/models/fence-history.Chronicler'],
+  imports: '17a9dd92fb1f19ae',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -150,6 +150,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
   hash: $hashes['cluster/models/fragmentation.Announcer'],
+  imports: '6eae2e9acae675ed',
   config: settings.fields,
   phases: [],
   state: rules.state,

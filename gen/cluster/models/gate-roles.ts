@@ -519,6 +519,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
   hash: $hashes['cluster/models/gate-roles.RoleWitness'],
+  imports: '826cc97fefd6f1d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

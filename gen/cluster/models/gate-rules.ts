@@ -808,6 +808,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
   hash: $hashes['cluster/models/gate-rules.GateExaminer'],
+  imports: '3fa0cfd6727b6452',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -502,6 +502,7 @@ export const RecordKeeper: Machine<RecordKeeperConfig, RecordKeeperState, {
   name: 'RecordKeeper',
   module: 'cluster/models/inheritance',
   hash: $hashes['cluster/models/inheritance.RecordKeeper'],
+  imports: '811c557a08fd44df',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -103,6 +103,7 @@ export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
   name: 'StoredNames',
   module: 'cluster/models/kept-names',
   hash: $hashes['cluster/models/kept-names.StoredNames'],
+  imports: '3c492ee47d67e723',
   config: settings.fields,
   phases: [],
   state: rules.state,

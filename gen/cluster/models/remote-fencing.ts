@@ -108,6 +108,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
   hash: $hashes['cluster/models/remote-fencing.DeviceSuccess'],
+  imports: '9695ba7406af3d69',
   config: settings.fields,
   phases: [],
   state: rules.state,

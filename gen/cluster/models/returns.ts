@@ -106,6 +106,7 @@ export const FencedOnce: Machine<FencedOnceConfig, FencedOnceState> = {
   name: 'FencedOnce',
   module: 'cluster/models/returns',
   hash: $hashes['cluster/models/returns.FencedOnce'],
+  imports: '46084b3483c922af',
   config: settings.fields,
   phases: [],
   state: rules.state,

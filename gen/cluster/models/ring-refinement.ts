@@ -243,6 +243,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
   hash: $hashes['cluster/models/ring-refinement.Onlooker'],
+  imports: 'a5d1008b0a6f3f39',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -397,6 +397,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   name: 'PromptAgents',
   module: 'cluster/models/settling',
   hash: $hashes['cluster/models/settling.PromptAgents'],
+  imports: '99459803f514750f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -245,6 +245,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
   hash: $hashes['cluster/models/slow-disk.LateDisk'],
+  imports: '8c73679b5eb56b40',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -165,6 +165,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, {
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
   hash: $hashes['cluster/models/unowned.TwoAgents'],
+  imports: 'cff27461ca728415',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -181,6 +181,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
   hash: $hashes['cluster/models/whole-transitions.WholeTransitions'],
+  imports: '48958ea72d04f556',
   config: settings.fields,
   phases: [],
   state: rules.state,

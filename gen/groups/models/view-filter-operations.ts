@@ -142,6 +142,7 @@ export const Shooter: Machine<ShooterConfig, ShooterState, {
   name: 'Shooter',
   module: 'groups/models/view-filter-operations',
   hash: $hashes['groups/models/view-filter-operations.Shooter'],
+  imports: '4ed7f911778df992',
   config: settings.fields,
   phases: ['Idle', 'Shooting', 'Shot', 'Reported'],
   state: rules.state,

@@ -165,6 +165,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   name: 'Attendant',
   module: 'groups/models/views',
   hash: $hashes['groups/models/views.Attendant'],
+  imports: 'f120716c0654e864',
   config: settings.fields,
   phases: [],
   state: rules.state,

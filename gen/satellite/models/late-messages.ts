@@ -136,6 +136,7 @@ export const OldSessions: Machine<OldSessionsConfig, OldSessionsState, {
   name: 'OldSessions',
   module: 'satellite/models/late-messages',
   hash: $hashes['satellite/models/late-messages.OldSessions'],
+  imports: 'bcd81133017f0ec0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -97,6 +97,7 @@ export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   name: 'UsefulRetries',
   module: 'satellite/models/lone-parent',
   hash: $hashes['satellite/models/lone-parent.UsefulRetries'],
+  imports: '09d1fbf295a2313a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -122,6 +122,7 @@ export const OnThisRing: Machine<OnThisRingConfig, OnThisRingState> = {
   name: 'OnThisRing',
   module: 'satellite/models/lost-history',
   hash: $hashes['satellite/models/lost-history.OnThisRing'],
+  imports: '19016c7af28e51ff',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -106,6 +106,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   name: 'Rival',
   module: 'ticket/models/latency',
   hash: $hashes['ticket/models/latency.Rival'],
+  imports: '99cd27e3fcde6da8',
   config: settings.fields,
   phases: [],
   state: rules.state,

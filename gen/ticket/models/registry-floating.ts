@@ -204,6 +204,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   name: 'Successor',
   module: 'ticket/models/registry-floating',
   hash: $hashes['ticket/models/registry-floating.Successor'],
+  imports: '33a6575c4a121abd',
   config: settings.fields,
   phases: [],
   state: rules.state,

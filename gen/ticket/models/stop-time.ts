@@ -264,6 +264,7 @@ export const TimedCluster: Machine<TimedClusterConfig, TimedClusterState, {
   name: 'TimedCluster',
   module: 'ticket/models/stop-time',
   hash: $hashes['ticket/models/stop-time.TimedCluster'],
+  imports: 'ba6835fd923aaf41',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -119,6 +119,7 @@ export const FreeTalker: Machine<FreeTalkerConfig, FreeTalkerState, {
   name: 'FreeTalker',
   module: 'totem/models/deep',
   hash: $hashes['totem/models/deep.FreeTalker'],
+  imports: 'eb2133938c53ab09',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -402,6 +402,7 @@ export const VoteBench: Machine<VoteBenchConfig, VoteBenchState, {
   name: 'VoteBench',
   module: 'votequorum/models/bench',
   hash: $hashes['votequorum/models/bench.VoteBench'],
+  imports: 'e998b5094c0f4bad',
   config: settings.fields,
   phases: [],
   state: rules.state,

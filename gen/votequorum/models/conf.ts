@@ -127,6 +127,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   name: 'Formed',
   module: 'votequorum/models/conf',
   hash: $hashes['votequorum/models/conf.Formed'],
+  imports: '12d89df86e41b0b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,23 +10,23 @@
  *   assigns the result to the variables. `Around(n, nodes)` selects the nodes in the partition of `n`.
  */
 
-import { type Action, action, actionOf, type Features, type ModelInstance, spendBudget } from './instance.ts'
+import { type Action, action, actionOf, exposed, type Features, type ModelInstance, spendBudget } from './instance.ts'
 import { noSignals, steppedVariables } from './links.ts'
 
 const crashSignal = 'Said(n, <<[kind |-> "crash"]>>)'
 
 /** The actions for crashes between steps, restarts, reboots and pauses, where the model allows these faults. */
-export function nodeFaults({ model }: ModelInstance, features: Features): Action[] {
-  const { crashes, restarts, reboots } = model.world.faults
+export function nodeFaults(instance: ModelInstance, features: Features): Action[] {
+  const { crashes, restarts, reboots } = instance.model.world.faults
   return [
-    ...(crashes > 0 ? [crash(features)] : []),
+    ...(crashes > 0 ? [crash(exposed(instance, 'crashes'), features)] : []),
     ...(restarts > 0 && features.downs ? [restart(features)] : []),
-    ...(reboots > 0 ? [reboot(features)] : []),
-    ...(features.pauses ? pauses(features) : []),
+    ...(reboots > 0 ? [reboot(exposed(instance, 'reboots'), features)] : []),
+    ...(features.pauses ? pauses(exposed(instance, 'pauses'), features) : []),
   ]
 }
 
-function crash(features: Features): Action {
+function crash(where: readonly string[], features: Features): Action {
   const spent = spendBudget('crashes', features)
   const round = `[Quiet EXCEPT !.node[n] = Kept(n, node[n]), !.heard = ${crashSignal}]`
   const stops = features.views
@@ -36,7 +36,7 @@ function crash(features: Features): Action {
     features.kills ? 'A node is killed between two steps.' : 'A node crashes; messages in flight to it are lost.',
     'Crash',
     '\\E n \\in Nodes :',
-    ['Up(n)', ...spent.lines, ...stops, ...endsPause(features)],
+    ['Up(n)', ...where, ...spent.lines, ...stops, ...endsPause(features)],
     ['up', 'paused', ...spent.primed, ...steppedVariables(features)],
     features,
   )
@@ -58,13 +58,19 @@ function restart(features: Features): Action {
   )
 }
 
-function reboot(features: Features): Action {
+function reboot(where: readonly string[], features: Features): Action {
   const spent = spendBudget('reboots', features)
   return action(
     'A node crashes and restarts at once; messages in flight to it survive.',
     'Reboot',
     '\\E n \\in Nodes :',
-    ['Up(n)', ...spent.lines, ...endsPause(features), started('Kept(n, node[n])', 'Alive', crashSignal, features)],
+    [
+      'Up(n)',
+      ...where,
+      ...spent.lines,
+      ...endsPause(features),
+      started('Kept(n, node[n])', 'Alive', crashSignal, features),
+    ],
     ['paused', ...spent.primed, ...steppedVariables(features)],
     features,
   )
@@ -76,7 +82,7 @@ function endsPause({ pauses }: Features): string[] {
   return pauses ? ["paused' = paused \\ {n}"] : []
 }
 
-function pauses(features: Features): Action[] {
+function pauses(where: readonly string[], features: Features): Action[] {
   const spent = spendBudget('pauses', features)
   const quiet = noSignals(features)
   return [
@@ -84,7 +90,7 @@ function pauses(features: Features): Action[] {
       'A node is suspended: its messages wait, and its timers do not fire.',
       'Pause',
       '\\E n \\in Alive \\ paused :',
-      [...spent.lines, "paused' = paused \\cup {n}", ...quiet],
+      [...where, ...spent.lines, "paused' = paused \\cup {n}", ...quiet],
       ['paused', 'failed', ...spent.primed],
       features,
     ),

@@ -1,7 +1,9 @@
+import { earlyOf } from './early.ts'
 import {
   type Action,
   action,
   actionOf,
+  exposed,
   type Features,
   type ModelInstance,
   running,
@@ -28,9 +30,8 @@ export function inputActions(
       over: '\\E n \\in Nodes : \\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed :',
     }
     const bounds = `n \\in ${running(features)} /\\ ${withResult('Firing(n, machine, timer)', features)}`
-    const early = world.timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
-    const spent = spendBudget('early', features)
-    const when = early ? ['~Busy'] : []
+    const early = earlyOf(instance, features)
+    const when = early ? [`~${early.holds}`] : []
     found.push(
       actionOf(
         early ? 'A timer fires when nothing can be delivered.' : 'A timer fires.',
@@ -42,15 +43,15 @@ export function inputActions(
         features,
       ),
     )
-    if (early && spent.lines.length > 0)
+    if (early?.isPossible)
       found.push(
         actionOf(
           'A timer fires early.',
           'FireEarly',
           each,
           bounds,
-          ['Busy', '~r.idle', ...spent.lines, stepped],
-          [...all, ...spent.primed],
+          [early.holds, '~r.idle', ...early.hasBudget, `Spend(${early.budget})`, stepped],
+          [...all, 'left'],
           features,
         ),
       )
@@ -90,8 +91,9 @@ function crashWithinStep(
   if (!durable) return []
   const { world } = instance.model
   const spent = spendBudget('crashes', features)
-  const early = world.timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
-  const mayBeEarly = features.budgets.has('early') ? '(~Busy \\/ left.early > 0)' : '~Busy'
+  const early = earlyOf(instance, features)
+  const orEarly = early?.isPossible ? ` \\/ (${[...early.hasBudget, `left[${early.budget}] > 0`].join(' /\\ ')})` : ''
+  const mayFire = early ? `(~${early.holds}${orEarly}) /\\ ` : ''
   const torn = (step: string) => `${withResult(step, features)} Torn(n, r)`
   const disjuncts = [
     ...(features.links
@@ -99,7 +101,7 @@ function crashWithinStep(
       : []),
     ...(timers
       ? [
-          `\\/ ${early ? `${mayBeEarly} /\\ ` : ''}\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed : ${torn('Firing(n, machine, timer)')}`,
+          `\\/ \\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed : ${mayFire}${torn('Firing(n, machine, timer)')}`,
         ]
       : []),
     ...world.operators.flatMap((one, i) => {
@@ -116,7 +118,7 @@ Torn(n, r) == Kept(n, r.state) # Kept(n, node[n]) /\\ Down(n, r.state)`,
       'A node crashes in the middle of a step: its stored state survives, its unsent messages are lost.',
       'CrashWithin',
       `\\E n \\in ${running(features)} :`,
-      [...spent.lines, disjuncts.join('\n       ')],
+      [...exposed(instance, 'crashes'), ...spent.lines, disjuncts.join('\n       ')],
       [...primed, ...spent.primed],
       features,
     ),

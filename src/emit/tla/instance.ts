@@ -1,6 +1,6 @@
 import type { AnyMachine, Input, MachineState, Named, NodeId } from '../../core/machine.ts'
 import { awaits, chooses as hasChoices, type Node, type NodeState } from '../../core/stack.ts'
-import type { TModel, TProgram } from '../../lang/typed.ts'
+import type { NodeFault, TModel, TProgram } from '../../lang/typed.ts'
 
 /** The input of the translation: a type-checked model with configured nodes and enumerated operator commands. */
 export interface ModelInstance {
@@ -74,6 +74,7 @@ export function featuresOf({ model, nodes }: ModelInstance): Features {
     ['lossy', lossy, links !== undefined],
     ['duplicating', duplicating, links !== undefined],
     ['early', timersEarly, links !== undefined],
+    ...(model.world.timerBudgets ?? []).map((one, i) => [`early${i + 1}`, one.most, links !== undefined] as const),
     ['partitions', faults.partitions, parts],
     ['crashes', faults.crashes, true],
     ['restarts', faults.restarts, downs],
@@ -110,6 +111,12 @@ export function withResult(step: string, { chooses }: Features): string {
 /** The set of the nodes that can take a step. */
 export function running({ pauses }: Features): string {
   return pauses ? '(Alive \\ paused)' : 'Alive'
+}
+
+/** The conjuncts that limit a fault of the node `n` to its groups. */
+export function exposed({ model }: ModelInstance, fault: NodeFault): string[] {
+  const nodes = model.world.faultsAt?.[fault]
+  return nodes ? [`n \\in {${nodes.join(', ')}}`] : []
 }
 
 /** A disjunct of `Next`, with its name. */

@@ -8,7 +8,17 @@
  */
 
 import { signalsAfterKill } from '../../lang/typed.ts'
-import { type Action, action, actionOf, type Features, type ModelInstance, running, withResult } from './instance.ts'
+import { earlyOf } from './early.ts'
+import {
+  type Action,
+  action,
+  actionOf,
+  exposed,
+  type Features,
+  type ModelInstance,
+  running,
+  withResult,
+} from './instance.ts'
 import { letters, noSignals, steppedVariables } from './links.ts'
 
 /**
@@ -75,37 +85,39 @@ function killWithin(
   timers: boolean,
   operators: readonly string[],
 ): Action {
-  const { duplicating, timersEarly, faults } = instance.model.world
+  const { duplicating, faults } = instance.model.world
   const left = features.budgets.size > 0 ? 'left' : '<<>>'
   const runs = `n \\in ${running(features)}`
   const keepsMail = features.links ? " /\\ inbox' = inbox" : ''
   const up = `${runs}${keepsMail}`
   const kill = (step: string, rest: string) => `${withResult(step, features)} Killed(n, r, ${rest})`
-  const charged = (budgetName: string, step: string) =>
-    `Allows(${left}, "${budgetName}") /\\ ${kill(step, `Charged(${left}, "${budgetName}")`)}`
+  const charged = (budget: string, step: string) =>
+    `Allows(${left}, ${budget}) /\\ ${kill(step, `Charged(${left}, ${budget})`)}`
   const letter = '\\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)'
   const taken = "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]"
   const timer = '\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed :'
   const firing = 'Firing(n, machine, timer)'
-  const early = timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
+  const early = earlyOf(instance, features)
   const disjuncts = [
     features.links &&
       duplicating !== Number.POSITIVE_INFINITY &&
       `\\/ ${runs} /\\ ${letter} /\\ ${taken} /\\ ${kill('Receiving(n, letter)', left)}`,
     features.links &&
       duplicating > 0 &&
-      `\\/ ${up} /\\ ${letter} /\\ ${charged('duplicating', 'Receiving(n, letter)')}`,
-    timers && `\\/ ${up} /\\ ${early ? '~Busy /\\ ' : ''}${timer} ${kill(firing, left)}`,
-    timers && early && timersEarly > 0 && `\\/ ${up} /\\ Busy /\\ ${timer} ${charged('early', firing)}`,
+      `\\/ ${up} /\\ ${letter} /\\ ${charged('"duplicating"', 'Receiving(n, letter)')}`,
+    timers && `\\/ ${up} /\\ ${timer} ${early ? `~${early.holds} /\\ ` : ''}${kill(firing, left)}`,
+    timers &&
+      early?.isPossible &&
+      `\\/ ${up} /\\ ${timer} ${[early.holds, ...early.hasBudget, charged(early.budget, firing)].join(' /\\ ')}`,
     ...byOperator(instance, operators, left, rest => `${up} /\\ ${kill('Asking(n, choice.signal)', rest)}`),
     faults.restarts > 0 &&
-      `\\/ ~Up(n)${keepsMail} /\\ ${charged('restarts', features.chooses ? '{Starting(n, node[n])}' : 'Starting(n, node[n])')}`,
+      `\\/ ~Up(n)${keepsMail} /\\ ${charged('"restarts"', features.chooses ? '{Starting(n, node[n])}' : 'Starting(n, node[n])')}`,
   ].filter(disjunct => typeof disjunct === 'string')
   return action(
     'A node is killed in the middle of a step.',
     'KillWithin',
     '\\E n \\in Nodes :',
-    [disjuncts.join('\n       ') || 'FALSE'],
+    [...exposed(instance, 'crashes'), disjuncts.join('\n       ') || 'FALSE'],
     ['up', 'left', ...steppedVariables(features)],
     features,
   )

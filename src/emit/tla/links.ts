@@ -1,11 +1,11 @@
-import type { TWorld } from '../../lang/typed.ts'
+import { limitsEarlyTimers, type TWorld } from '../../lang/typed.ts'
 import { type Action, action, actionOf, type Features, running, spendBudget, withResult } from './instance.ts'
 
 /** The operators and actions of point-to-point links. `inbox[n]` holds the messages in flight to node `n`. */
 export function linkOperators(world: TWorld, features: Features, losesWithin: boolean): (string | Action)[] {
   const { links } = features
   if (!links) return []
-  const busyOperator = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy(features)]
+  const busyOperator = limitsEarlyTimers(world) ? [busy(features)] : []
   const unlimitedDuplication = world.duplicating === Number.POSITIVE_INFINITY
   const actions = [...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy, losesWithin)]
   return [

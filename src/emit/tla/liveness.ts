@@ -10,6 +10,7 @@ import { readsState } from '../../lang/reads-state.ts'
 import type { TExpr, TProperty } from '../../lang/typed.ts'
 import { atom, type Code, quantify, quoted } from './code.ts'
 import { bindItem, itemSet } from './collections.ts'
+import { earlyOf } from './early.ts'
 import { expr } from './expr.ts'
 import type { FairStep, Features, ModelInstance } from './instance.ts'
 import type { Module } from './module.ts'
@@ -72,16 +73,17 @@ function stepOf(step: FairStep, instance: ModelInstance, features: Features, mod
 
 function inputStep(
   { node, input, machine }: FairStep & { kind: 'input' },
-  { nodes }: ModelInstance,
-  { budgets, kills }: Features,
+  instance: ModelInstance,
+  features: Features,
   module: Module,
 ): string {
+  const [{ nodes }, { budgets, kills }] = [instance, features]
   const { machines } = (nodes[node - 1] as ModelInstance['nodes'][number]).stack
   if (input.kind === 'timer') {
     const { name, timers } = machines[machine ?? 0] as (typeof machines)[number]
     const shape = timers.find(one => one.name === input.timer.kind) as RecordShape
     const timer = oneLine(valueCode(shape, input.timer, module))
-    const fires = ['Fire', ...(budgets.has('early') ? ['FireEarly'] : [])].map(
+    const fires = ['Fire', ...(earlyOf(instance, features)?.isPossible ? ['FireEarly'] : [])].map(
       one => `${one}(${node}, ${quoted(name)}, timer_)`,
     )
     return `\\E timer_ \\in node[${node}].${name}.armed \\cap {${timer}} : ${fires.join(' \\/ ')}`

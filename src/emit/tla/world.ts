@@ -1,5 +1,6 @@
 import { losesWithinQueues } from '../../lang/reads-state.ts'
 import { atom, record, setOf } from './code.ts'
+import { earlyOperators } from './early.ts'
 import { expr } from './expr.ts'
 import { faultHelpers, nodeFaults } from './faults.ts'
 import { init } from './init.ts'
@@ -28,7 +29,7 @@ export function worldOperators(instance: ModelInstance, features: Features, modu
   const plain = features.links || features.views ? [] : [stepped(features)]
   const operators = operatorChoices(instance, module)
   const all = [
-    ...[...links, ...views, ...plain, ...faults],
+    ...[...links, ...views, ...plain, ...faults, ...earlyOperators(instance, features, module)],
     ...inputActions(instance, features, operators),
     ...nodeFaults(instance, features),
     ...networkFaults(features),

@@ -6,12 +6,12 @@
  * trees, the branch is compiled, and the kernel continues with the next state. Misses thus become rare as the search proceeds.
  */
 
+import type { PropertyValue } from '../model/property-value.ts'
 import { Heap } from '../packed/heap.ts'
 import type { Backend } from '../packed/kernels.ts'
 import { bitsFor } from '../packed/layout.ts'
 import { range } from '../packed/macros.ts'
 import type { Team } from '../packed/team.ts'
-import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { PackedVectors } from '../tables/packed-vectors.ts'
 import type { DecisionTree } from './decision-tree.ts'
 import { guardsOf } from './guards.ts'

@@ -1,5 +1,5 @@
 import type { ClosedProperty, Obligation, View } from '../model/closed.ts'
-import { propertyValueOf } from '../state/property-evaluator.ts'
+import { propertyValueOf } from '../model/property-value.ts'
 import type { Explicit, Reader } from './explicit.ts'
 import type { Formula } from './violation.ts'
 

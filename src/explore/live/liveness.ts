@@ -15,7 +15,7 @@ import type { Built, Explicit } from './explicit.ts'
 import { formulasOf, type Instance } from './formulas.ts'
 import { type Run, sourceOf } from './graph.ts'
 import { endOf } from './lasso.ts'
-import { missingFairness } from './missing-fairness.ts'
+import { missingFairness, starvedTimers } from './missing-fairness.ts'
 import { scratchBytes } from './scratch.ts'
 import { isDeadlock, isTested, stemTo, violation } from './violation.ts'
 
@@ -87,7 +87,12 @@ function findingOf(space: Space, graph: Explicit, property: string, { edges, ...
 
 function withFairnessNotes(space: Space, finding: Finding): Finding {
   const clauses = missingFairness(space, finding.path, finding.loop)
-  return clauses.length > 0 ? { ...finding, missingFairness: clauses } : finding
+  const starved = finding.loop === undefined ? [] : starvedTimers(space, finding.path, finding.loop)
+  return {
+    ...finding,
+    ...(clauses.length > 0 && { missingFairness: clauses }),
+    ...(starved.length > 0 && { starvedTimers: starved }),
+  }
 }
 
 /** Such a network keeps no record of what it has delivered, so a duplicate is as much obliged to arrive as the original. */

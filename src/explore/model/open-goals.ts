@@ -1,6 +1,6 @@
 import type { Temporal } from '../../lang/tree.ts'
-import { propertyValueOf } from '../state/property-evaluator.ts'
 import type { Obligation, View } from './closed.ts'
+import { propertyValueOf } from './property-value.ts'
 
 /** A goal that is due and has not been met. `Place` is how the caller names a point of the run. */
 export interface OpenGoal<Place> {

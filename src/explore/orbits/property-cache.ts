@@ -1,5 +1,5 @@
 import type { ClosedProperty, View } from '../model/closed.ts'
-import { type PropertyValue, propertyValueOf } from '../state/property-evaluator.ts'
+import { type PropertyValue, propertyValueOf } from '../model/property-value.ts'
 import { packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
 import { canonicalOrder, encode, mergeGroups, permuted } from './counter-state.ts'

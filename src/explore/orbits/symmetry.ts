@@ -22,7 +22,7 @@ export function symmetryOf(
   const refuse = (what: string) => ({ obstacles: [{ ...location, what }] })
   if (!views?.anyOrder) return refuse('has views, whose members send in the order of their ids')
   const { pauses, cuts } = world.faults
-  if (pauses + cuts > 0 || world.schedule.length > 0 || world.clocks)
+  if (pauses + cuts > 0 || world.schedule.length > 0 || world.clocks || world.faultsAt)
     return refuse('has a world that distinguishes nodes')
   if (closed.properties.some(isLive)) return refuse('has a liveness property')
   if (closed.properties.some(property => property.abstract)) return refuse('refines another model')

@@ -1,4 +1,5 @@
 import type { Named } from '../../core/machine.ts'
+import { mayHave } from '../../lang/typed.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { Interner } from '../tables/pairs.ts'
@@ -62,7 +63,7 @@ export class Entries {
 
   /** Writes the entry of a step and, if the node can crash during it, a second entry for that crash. */
   step(node: number, local: number, outcome: Outcome, before: readonly Named[] = []): number {
-    const { crashes } = this.#features
+    const crashes = this.#features.crashes && mayHave(this.#parts.model.world, 'crashes', node + 1)
     const stop = outcome.breach !== undefined || outcome.unhandled === true
     const torn =
       crashes && outcome.torn >= 0 && !stop ? this.write(node, local, outcome.torn, flag.clear, [], crashed) : 0

@@ -314,7 +314,9 @@ fn expand(next, end) {
 
   /** Generates the loop over a node's list of spontaneous actions. `StepCache` describes the items of the list. */
   #spontaneous(node: string, local: string | undefined): string {
-    const { links, crashes, early } = this.#features
+    const { links, crashes, early, firstTimerBudget } = this.#features
+    const isTimer = (code: string): string =>
+      `(${code} == ${budgetIndex.early + 1}${firstTimerBudget === undefined ? '' : ` || ${code} > ${firstTimerBudget}`})`
     const inboxes = links && !this.#layout.net ? range(this.#features.nodes).map(k => `i${k}`) : undefined
     const free = !this.#regions.hasBudgets
     const effect: Effect = {
@@ -326,7 +328,7 @@ fn expand(next, end) {
       ...(inboxes && { inboxes }),
     }
     const spend = (code: string, into: string) => `
-      ${early ? `if (${code} == ${budgetIndex.early + 1} && ${this.#idle()}) { ${code} = 0; }` : ''}
+      ${early ? `if (${isTimer(code)} && ${this.#idle()}) { ${code} = 0; }` : ''}
       if (${code} > 0) {
         ${into} = H[spend + s * ${this.#regions.budgets} + ${code} - 1];
         if (${into} == 0) { missing(${missing.spend}, s, ${code} - 1, 0); ${into} = 1; }

@@ -1,7 +1,8 @@
 import { chooses } from '../../core/stack.ts'
+import { limitsEarlyTimers } from '../../lang/typed.ts'
 import { checksDeadlock, readsInFlight } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { hasOnlyJointLimit } from '../state/budgets.ts'
+import { firstTimerBudget, hasOnlyJointLimit } from '../state/budgets.ts'
 
 /** The constants of a model for which a kernel is specialised, so that its loop need not test them. */
 export interface Features {
@@ -20,6 +21,8 @@ export interface Features {
   readonly splits: boolean
   /** A timer that fires while a message is deliverable spends a budget. */
   readonly early: boolean
+  /** Where the budgets of single timers begin, if there are any. */
+  readonly firstTimerBudget: number | undefined
   readonly monitors: boolean
   readonly pauses: boolean
   /** The model has state constraints (`within`), so some states are not expanded. */
@@ -39,7 +42,8 @@ export function featuresOf(model: ClosedModel): Features {
     duplicates: world.duplicating !== 0 && world.duplicating !== Number.POSITIVE_INFINITY,
     crashes: faults.crashes !== 0,
     splits: model.nodes.length > 1 && (faults.partitions !== 0 || faults.cuts !== 0),
-    early: world.timersEarly !== Number.POSITIVE_INFINITY,
+    early: limitsEarlyTimers(world),
+    firstTimerBudget: world.timerBudgets && firstTimerBudget(world),
     monitors: model.monitors.length > 0,
     pauses: faults.pauses !== 0,
     bounded: model.bounds.length > 0,
@@ -59,6 +63,8 @@ export function hasKernel(model: ClosedModel): boolean {
   if (model.losesWithin) return false
   // An entry of the step cache has one result.
   if (model.nodes.some(one => chooses(one.stack))) return false
+  // A list of actions belongs to one local state, and cannot depend on another node.
+  if (world.timerBudgets?.some(one => one.peer !== undefined)) return false
   // Kernels do not count faults that have no budget of their own.
   if (hasOnlyJointLimit(world)) return false
   const { pauses, crashes, reboots, restarts, partitions, cuts } = world.faults

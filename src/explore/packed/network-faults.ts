@@ -1,3 +1,4 @@
+import { mayHave } from '../../lang/typed.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
 import type { ActionKind } from '../world/actions.ts'
 import type { Features } from './features.ts'
@@ -23,7 +24,7 @@ export function faultsOf(parts: Parts, { pauses }: Features, s: number, fire: (k
   const pause = pauses ? world.spend(s, budgetIndex.pauses) : -1
   for (let node = 0; pauses && node < n; node++) {
     if (world.isPaused(s, node)) found.push(world.pause(s, node, false))
-    else if (pause >= 0) {
+    else if (pause >= 0 && mayHave(parts.model.world, 'pauses', node + 1)) {
       fire('pause')
       found.push(world.pause(pause, node, true))
     }

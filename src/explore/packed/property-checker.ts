@@ -1,5 +1,5 @@
+import type { PropertyValue } from '../model/property-value.ts'
 import type { Parts } from '../state/parts.ts'
-import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'
 import { type Backend, linkKernel } from './kernels.ts'

@@ -1,5 +1,6 @@
+import type { PropertyValue } from '../model/property-value.ts'
 import type { Parts } from '../state/parts.ts'
-import type { PropertyEvaluator, PropertyValue } from '../state/property-evaluator.ts'
+import type { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Codec } from './codec.ts'
 import { type Heap, slot } from './heap.ts'
 import { bitsFor, type Layout, Overflow, type PackedField } from './layout.ts'

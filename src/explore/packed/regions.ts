@@ -1,4 +1,5 @@
-import { budgetIndex, type Parts } from '../state/parts.ts'
+import { limitsEarlyTimers } from '../../lang/typed.ts'
+import type { Parts } from '../state/parts.ts'
 import type { Heap } from './heap.ts'
 
 /**
@@ -102,7 +103,7 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
     added: perNode('added'),
     budgets: left.length,
     unlimited: left.map(amount => amount < 0),
-    hasBudgets: left.some(amount => amount > 0) || left[budgetIndex.early] === 0,
+    hasBudgets: left.some(amount => amount > 0) || limitsEarlyTimers(parts.model.world),
     denseBits,
   }
 }

@@ -1,3 +1,5 @@
+import { mayHave, type NodeFault } from '../../lang/typed.ts'
+import { earlyCosts } from '../state/early-timers.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
@@ -24,6 +26,7 @@ const lifecycle = { crash: -1, reboot: -2, restart: -3 } as const
 export class StepCache {
   readonly #space: Space
   readonly #parts: Parts
+  #earlyCost: ReturnType<typeof earlyCosts> | undefined
   readonly #codec: Codec
   readonly #heap: Heap
   readonly #features: Features
@@ -221,21 +224,23 @@ export class StepCache {
   #spontaneous(node: number, local: number): number {
     const { up, timers } = (this.#parts.locals[node] as Locals).states.at(local)
     const items: number[] = []
-    const crash = this.#budgetCode(budgetIndex.crashes)
+    const faultCode = (fault: NodeFault): number | undefined =>
+      mayHave(this.#parts.model.world, fault, node + 1) ? this.#budgetCode(budgetIndex[fault]) : undefined
+    const crash = faultCode('crashes')
     const add = (input: number, needs: number | undefined) => {
       if (needs === undefined) return
       items.push(0, needs, 0, 2 * input)
       if (crash !== undefined) items.push(needs, crash, 0, 2 * input + 1)
     }
-    const early = this.#budgetCode(budgetIndex.early) ?? (this.#features.early ? budgetIndex.early + 1 : undefined)
-    for (const timer of up ? timers : []) add(timer, early)
+    this.#earlyCost ??= earlyCosts(this.#parts)
+    for (const timer of up ? timers : []) add(timer, (this.#earlyCost(node, timer)?.budget ?? -1) + 1)
     for (const [i, { operator, at }] of this.#parts.model.operators.entries())
       if (up && at.includes(node))
         add(
           (this.#parts.operated[node] as readonly number[])[i] as number,
           this.#budgetCode(budgetIndex.operators + operator),
         )
-    const [reboot, restart] = [this.#budgetCode(budgetIndex.reboots), this.#budgetCode(budgetIndex.restarts)]
+    const [reboot, restart] = [faultCode('reboots'), this.#budgetCode(budgetIndex.restarts)]
     if (up && crash !== undefined) items.push(0, crash, 0, lifecycle.crash)
     if (up && reboot !== undefined) items.push(0, reboot, 0, lifecycle.reboot)
     if (!up && restart !== undefined) items.push(0, restart, 0, lifecycle.restart)

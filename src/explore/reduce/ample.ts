@@ -159,6 +159,8 @@ const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean
     ['none', 'datagram', 'fifo', 'stream'].includes(transport) ||
     (transport === 'soup' && duplicating === Number.POSITIVE_INFINITY),
   timersEarly: world => world.timersEarly === Number.POSITIVE_INFINITY,
+  timerBudgets: ({ timerBudgets = [] }) => timerBudgets.every(one => one.most === Number.POSITIVE_INFINITY),
+  faultsAt: () => true,
   schedule: world => world.schedule.length === 0,
   clocks: world => !world.clocks,
   running: world => !world.running,
@@ -177,6 +179,7 @@ const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean
 
 /** The keywords of a clause, by its name in `TWorld`. */
 function clauseOf(name: string, { transport }: TWorld): string {
+  if (name === 'timerBudgets') return 'timer … early'
   if (name === 'transport') return transport === 'views' ? transport : `links ${transport}`
   return name.replace(/[A-Z]/, letter => ` ${letter.toLowerCase()}`)
 }

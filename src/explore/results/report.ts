@@ -43,6 +43,8 @@ export interface Finding {
   readonly witness?: string
   /** For liveness: `fair` clauses, each of which rules this run out. */
   readonly missingFairness?: readonly string[]
+  /** For a cycle: the timers that are armed throughout it, and never fire. */
+  readonly starvedTimers?: readonly string[]
   /** For `refines`: the abstract model's expressions around the step that it cannot take. An initial state has no `before`. */
   readonly mapped?: readonly { readonly expression: string; readonly before?: string; readonly after: string }[]
   /** For a finding without steps: the steps before the search, which start the nodes and lead to `begins`. */

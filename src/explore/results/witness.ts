@@ -1,4 +1,5 @@
-import { propertyValueOf, viewOf } from '../state/property-evaluator.ts'
+import { propertyValueOf } from '../model/property-value.ts'
+import { viewOf } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import type { Finding } from './report.ts'
 

@@ -4,6 +4,7 @@ import { usually } from '../../testing/random.ts'
 import { noLimits } from '../results/report.ts'
 import { ballot, ballots, census, closedOf, oneWins } from '../testing/closed-of.ts'
 import { naive } from '../testing/naive.ts'
+import { probes } from '../testing/probes.ts'
 import { explore } from './search.ts'
 
 /** The number of random worlds per test. Those with too many states for the naive checker are skipped. */
@@ -57,6 +58,27 @@ describe('compared with the naive model checker', () => {
         compareWithTwin(ballots(2, all, properties))
       }),
       { numRuns: runs },
+    )
+  })
+
+  test('any world with limits for single timers and groups has the same results', async () => {
+    const world = fc.record({
+      links,
+      others: fc.constantFrom('', 'timers early <= 0', 'timers early <= 1'),
+      own: fc.constantFrom('', '<= 0', '<= 1', '<= 0 unless peer down'),
+      fault: fc.constantFrom('crashes', 'reboots', 'pauses'),
+      at: fc.constantFrom('first', 'second', 'first, second'),
+    })
+    await fc.assert(
+      fc.property(world, one => {
+        const { transport, lossy, duplicating } = one.links
+        compareWithTwin(
+          probes(
+            `links ${transport}${lossy}${duplicating} ${one.others} timer silent early ${one.own} ${one.fault} <= 1 at ${one.at}`,
+          ),
+        )
+      }),
+      { numRuns: usually(15) },
     )
   })
 

@@ -6,6 +6,7 @@
  * every finding.
  */
 
+import type { PropertyValue } from '../model/property-value.ts'
 import { backingFor } from '../packed/backing.ts'
 import { chooseLayout, dropsMessageBits } from '../packed/choose-layout.ts'
 import { Codec } from '../packed/codec.ts'
@@ -19,7 +20,6 @@ import { PropertyChecker } from '../packed/property-checker.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import { recoder } from '../packed/recode.ts'
 import type { SearchListener } from '../packed/rounds.ts'
-import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import { type Batch, Batches } from './batches.ts'
 import { Expander } from './expander.ts'

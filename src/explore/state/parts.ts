@@ -10,6 +10,7 @@ import type { NodeId } from '../../core/machine.ts'
 import { Memo } from '../../core/memo.ts'
 import { isLive } from '../../lang/temporal.ts'
 import type { ClosedModel } from '../model/closed.ts'
+import { firstTimerBudget } from './budgets.ts'
 import { Clock } from './clock.ts'
 import { Inboxes, type Transport } from './inbox.ts'
 import { Locals } from './locals.ts'
@@ -80,7 +81,7 @@ export class Parts {
     })
     const links = transport !== 'views' && transport !== 'none'
     this.inboxes = links ? this.locals.map(local => new Inboxes(transport as Transport, local, model.delay)) : []
-    this.world = new World(this.n, transport === 'stream')
+    this.world = new World(this.n, transport === 'stream', firstTimerBudget(model.world))
     this.monitors = new Monitors(model, sites)
     const { views } = model.world
     const inputs = transport === 'views' && views ? new ViewInputs(views, this.locals) : undefined

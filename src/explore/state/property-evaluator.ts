@@ -1,22 +1,11 @@
-import { Breach, type MachineState, type NodeId } from '../../core/machine.ts'
+import type { MachineState, NodeId } from '../../core/machine.ts'
 import { key, List, rec, type Value } from '../../core/value.ts'
 import type { ClosedModel, ClosedProperty, View } from '../model/closed.ts'
 import { InstanceValues, type TrackingView } from '../model/instances.ts'
+import { type PropertyValue, propertyValueOf } from '../model/property-value.ts'
 import { Interner, Trie } from '../tables/pairs.ts'
 import type { Locals } from './locals.ts'
 import type { Parts } from './parts.ts'
-
-/** The value of a property in a state, or the message of the runtime error that evaluating it raised. */
-export type PropertyValue = boolean | string
-
-export function propertyValueOf(evaluate: () => boolean): PropertyValue {
-  try {
-    return evaluate()
-  } catch (error) {
-    if (!(error instanceof Breach)) throw error
-    return error.message
-  }
-}
 
 /** Evaluates one property. Values are cached on the projection of the state onto the parts that the property reads. */
 export class PropertyEvaluator {

@@ -44,13 +44,15 @@ export class World {
   readonly #toggled = new PairTable()
   readonly #splits: (readonly (readonly number[])[])[] = []
   readonly #mutual: boolean
+  readonly #firstOfTimers: number
   readonly #paused = new PairTable()
   readonly #acted = new PairTable()
   /** The largest `done` of any surroundings so far. */
   furthest = 0
 
-  /** With `mutual`, links are connections: a cut in one direction blocks both. */
-  constructor(nodes: number, mutual = false) {
+  /** With `mutual`, links are connections: a cut in one direction blocks both. `firstOfTimers` is as in `afterSpending`. */
+  constructor(nodes: number, mutual = false, firstOfTimers: number = Infinity) {
+    this.#firstOfTimers = firstOfTimers
     this.#nodes = nodes
     this.#mutual = mutual
   }
@@ -105,7 +107,7 @@ export class World {
     const known = this.#afterSpending.get(id, budget)
     if (known >= 0) return known - 1
     const one = this.at(id)
-    const left = afterSpending(one.left, budget)
+    const left = afterSpending(one.left, budget, this.#firstOfTimers)
     const after = left ? this.id({ ...one, left }) : -1
     this.#afterSpending.set(id, budget, after + 1)
     return after

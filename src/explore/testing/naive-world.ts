@@ -1,7 +1,7 @@
 import type { Named } from '../../core/machine.ts'
 import { armed, initialState, type NodeState, type NodeStep, nodeStep } from '../../core/stack.ts'
 import { key } from '../../core/value.ts'
-import { keepsOrder } from '../../lang/typed.ts'
+import { keepsOrder, mayHave } from '../../lang/typed.ts'
 import type { ClosedModel } from '../model/closed.ts'
 
 /** The states of the naive model checker (`naive.ts`) as plain lists, and the operations on them. */
@@ -216,6 +216,34 @@ export function* pauses(model: ClosedModel, state: Global): Generator<Global> {
     const pause = spend(state, 'pauses')
     if (model.world.faults.pauses > 0 && state.paused.includes(i))
       yield { ...state, paused: state.paused.filter(one => one !== i) }
-    else if (pause && node.up) yield { ...pause, paused: [...pause.paused, i].sort() }
+    else if (pause && node.up && mayHave(model.world, 'pauses', i + 1))
+      yield { ...pause, paused: [...pause.paused, i].sort() }
   }
+}
+
+/** Each other assignment of nodes to partitions that one split gives. */
+export function* splitsOf(state: Global): Generator<number[]> {
+  const made = new Set([state.blocks.join()])
+  for (let set = 1; set < 2 ** state.nodes.length; set++)
+    for (const within of [undefined, ...new Set(state.blocks)]) {
+      const moved = state.blocks.map((block, i) =>
+        within !== undefined && block !== within
+          ? block + 10
+          : ((set >> i) & 1) === 1
+            ? 100
+            : within === undefined
+              ? 0
+              : block,
+      )
+      const names = [...new Set(moved)]
+      const blocks = moved.map(block => names.indexOf(block))
+      if (
+        names.length < 2 ||
+        (within !== undefined && names.length <= new Set(state.blocks).size) ||
+        made.has(blocks.join())
+      )
+        continue
+      made.add(blocks.join())
+      yield blocks
+    }
 }

@@ -2,6 +2,7 @@ import { Breach, type Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, takers } from '../../core/stack.ts'
 import { key, rec, type Value } from '../../core/value.ts'
 import { type RoundRules, round, speak } from '../../core/views.ts'
+import { mayHave } from '../../lang/typed.ts'
 import type { ClosedAct, ClosedModel, View } from '../model/closed.ts'
 import { delivered, installed, turnOf } from '../state/views/view-inputs.ts'
 import {
@@ -23,6 +24,7 @@ import {
   reaches,
   severed,
   spend,
+  splitsOf,
   text,
   ticks,
 } from './naive-world.ts'
@@ -80,7 +82,10 @@ function begin(model: ClosedModel): Global {
     letters: [],
     blocks: model.nodes.map(() => 0),
     cuts: [],
-    left: { ...left, ...Object.fromEntries(operators) },
+    left: {
+      ...left,
+      ...Object.fromEntries([...operators, ...(world.timerBudgets ?? []).map((one, i) => [`timer ${i}`, one.most])]),
+    },
     paused: [],
     done: 0,
   }
@@ -101,10 +106,13 @@ function* actions(model: ClosedModel, state: Global): Generator<Taken> {
     const lost = spend(state, 'lossy')
     if (lost) yield { ...lost, letters: minus(lost.letters, letter) }
   }
-  const free = world.timersEarly === Number.POSITIVE_INFINITY || deliverable.length === 0
   for (const [i, node] of state.nodes.entries())
     for (const { machine, timer } of node.up && !state.paused.includes(i) ? firable(model, node.local) : []) {
-      const early = free ? state : spend(state, 'early')
+      const owner = model.nodes[i]?.stack.machines[machine]?.name
+      const own = world.timerBudgets?.findIndex(one => one.machine === owner && one.timer.name === timer.kind) ?? -1
+      const peer = world.timerBudgets?.[own]?.peer
+      const free = deliverable.length === 0 || (peer && !state.nodes[Reflect.get(timer, peer) - 1]?.up)
+      const early = free ? state : spend(state, own < 0 ? 'early' : `timer ${own}`)
       if (early) yield* asked(model, early, i, { kind: 'timer', timer }, machine, state)
     }
   for (const one of model.operators)
@@ -198,9 +206,9 @@ function* asked(
 
 function* nodeFaults(model: ClosedModel, state: Global): Generator<Taken> {
   for (const [i, node] of state.nodes.entries()) {
-    const crash = node.up && spend(state, 'crashes')
+    const crash = node.up && mayHave(model.world, 'crashes', i + 1) && spend(state, 'crashes')
     if (crash) yield around(model, down(model, crash, i, node.local.state), i)
-    const reboot = node.up && spend(state, 'reboots')
+    const reboot = node.up && mayHave(model.world, 'reboots', i + 1) && spend(state, 'reboots')
     if (reboot) {
       // The messages in flight to the node survive, except with streams.
       const waiting = model.world.transport === 'stream' ? [] : reboot.letters.filter(one => one.to === i)
@@ -222,29 +230,7 @@ function started(model: ClosedModel, state: Global, i: number): Taken {
 function* networkFaults(model: ClosedModel, state: Global): Generator<Taken> {
   const n = state.nodes.length
   const split = spend(state, 'partitions')
-  const made = new Set([state.blocks.join()])
-  for (let set = 1; split && set < 2 ** n; set++)
-    for (const within of [undefined, ...new Set(state.blocks)]) {
-      const moved = state.blocks.map((block, i) =>
-        within !== undefined && block !== within
-          ? block + 10
-          : ((set >> i) & 1) === 1
-            ? 100
-            : within === undefined
-              ? 0
-              : block,
-      )
-      const names = [...new Set(moved)]
-      const blocks = moved.map(block => names.indexOf(block))
-      if (
-        names.length < 2 ||
-        (within !== undefined && names.length <= new Set(state.blocks).size) ||
-        made.has(blocks.join())
-      )
-        continue
-      made.add(blocks.join())
-      yield reconnected(model, state, { ...split, blocks })
-    }
+  if (split) for (const blocks of splitsOf(state)) yield reconnected(model, state, { ...split, blocks })
   if (model.world.faults.partitions > 0 && state.blocks.some(block => block !== 0))
     yield reconnected(model, state, { ...state, blocks: state.blocks.map(() => 0) })
   for (let link = 0; link < n * n; link++) {
@@ -287,7 +273,7 @@ function isIdle(model: ClosedModel, state: Global, i: number, input: Input, mach
 
 /** A crash in the middle of a step, if the step changes a durable field. */
 function* torn(model: ClosedModel, state: Global, i: number, input: Input, machine?: number): Generator<Taken> {
-  const crash = !model.world.views && spend(state, 'crashes')
+  const crash = !model.world.views && mayHave(model.world, 'crashes', i + 1) && spend(state, 'crashes')
   if (!crash) return
   const before = state.nodes[i]?.local as Local
   let after: NodeState

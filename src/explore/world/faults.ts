@@ -1,3 +1,4 @@
+import { mayHave, type NodeFault } from '../../lang/typed.ts'
 import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
@@ -29,7 +30,7 @@ export class Faults {
    * the result equals a crash before the step. Worlds of views have crashes between steps only.
    */
   crashWithin(state: Int32Array, node: number, input: number, outcome: Outcome): void {
-    if (outcome.torn < 0 || this.#parts.rounds || this.kills) return
+    if (outcome.torn < 0 || this.#parts.rounds || this.kills || !this.#mayHave('crashes', node)) return
     const spent = this.#spend(state, budgetIndex.crashes)
     if (spent < 0) return
     this.#successor.reset()
@@ -49,8 +50,8 @@ export class Faults {
     if (crash < 0 && reboot < 0 && restart < 0) return
     for (let node = 0; node < this.#parts.n; node++) {
       const up = (this.#parts.locals[node] as Locals).states.at(state[node] as number).up
-      if (up && crash >= 0) this.crash(state, node, crash)
-      if (up && reboot >= 0) this.start(state, node, reboot, kindOf.reboot)
+      if (up && crash >= 0 && this.#mayHave('crashes', node)) this.crash(state, node, crash)
+      if (up && reboot >= 0 && this.#mayHave('reboots', node)) this.start(state, node, reboot, kindOf.reboot)
       if (!up && restart >= 0) this.start(state, node, restart, kindOf.restart)
     }
   }
@@ -89,7 +90,7 @@ export class Faults {
     for (let node = 0; node < n; node++) {
       const paused = world.isPaused(now, node)
       const up = (locals[node] as Locals).states.at(state[node] as number).up
-      if (!paused && (!up || spent < 0)) continue
+      if (!paused && (!up || spent < 0 || !this.#mayHave('pauses', node))) continue
       if (this.#successor.skips(paused ? kindOf.resume : kindOf.pause, node, 0)) continue
       this.#successor.reset()
       this.#successor.surroundings = world.pause(paused ? now : spent, node, !paused)
@@ -114,6 +115,10 @@ export class Faults {
         this.#report(kindOf.lose, node, inbox.input(letter))
       }
     }
+  }
+
+  #mayHave(fault: NodeFault, node: number): boolean {
+    return mayHave(this.#parts.model.world, fault, node + 1)
   }
 
   #spend(state: Int32Array, place: number): number {

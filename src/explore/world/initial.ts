@@ -1,9 +1,25 @@
 import type { Input } from '../../core/machine.ts'
 import type { Initial } from '../model/closed.ts'
+import { initialBudgets } from '../state/budgets.ts'
 import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Successor } from './successor.ts'
+
+/** The state in which all nodes are down, and no budget is spent. */
+export function beforeStart({ model, locals, world, width, surroundingsAt }: Parts): Int32Array {
+  const state = new Int32Array(width)
+  for (const [i, local] of locals.entries()) state[i] = local.down()
+  state[surroundingsAt] = world.id({
+    blocks: locals.map(() => 0),
+    cuts: [],
+    left: initialBudgets(model.world),
+    paused: [],
+    done: model.initial ? -1 : 0,
+    open: [],
+  })
+  return state
+}
 
 /** Decodes the number of a combination into the signals that it gives to nodes. The last choice varies fastest. */
 export function chosenBy({ choices }: Initial, combination: number): { node: number; input: Input }[] {

@@ -1,6 +1,6 @@
 import type { Named } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import { signalsAfterKill } from '../../lang/typed.ts'
+import { mayHave, signalsAfterKill } from '../../lang/typed.ts'
 import { showIn } from '../model/difference.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
@@ -37,7 +37,8 @@ export class Kills {
    * as the step leaves them. A later kill is the whole step, a crash, and `expandDrops`.
    */
   within(node: number, input: number, outcome: Outcome, surroundings: number, inbox = -1): void {
-    const { world, locals, monitors, inboxAt } = this.#parts
+    const { world, locals, monitors, inboxAt, model } = this.#parts
+    if (!mayHave(model.world, 'crashes', node + 1)) return
     const { emitted } = outcome
     const spent = emitted.length === 0 ? -1 : world.spend(surroundings, budgetIndex.crashes)
     if (spent < 0 || this.#successor.skips(kindOf.crashWithin, node, input)) return

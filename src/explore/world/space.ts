@@ -4,8 +4,9 @@
  * and `rings`. All of them build the next state in one shared `Successor`.
  */
 
+import { limitsEarlyTimers } from '../../lang/typed.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { initialBudgets } from '../state/budgets.ts'
+import { earlyCosts } from '../state/early-timers.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import { budgetIndex, Parts } from '../state/parts.ts'
@@ -16,7 +17,7 @@ import { Components } from './components.ts'
 import { runFaultFree } from './fault-free.ts'
 import { Faults } from './faults.ts'
 import { FirstRing } from './first-ring.ts'
-import { InitialStates } from './initial.ts'
+import { beforeStart, InitialStates } from './initial.ts'
 import { Schedule } from './schedule.ts'
 import { Successor } from './successor.ts'
 import type { EarlyStep } from './taken.ts'
@@ -45,6 +46,7 @@ export class Space {
   #firstRingBranches: boolean | undefined
   readonly #keepsMessages: boolean
   readonly #limitsEarlyTimers: boolean
+  readonly #earlyCost: ReturnType<typeof earlyCosts>
   readonly #pausing: boolean
   #from: Int32Array
   #visit: Visit = () => {}
@@ -77,7 +79,8 @@ export class Space {
       this.#take(kind, node, arg, input, surroundings, true),
     )
     this.#keepsMessages = model.world.duplicating === Number.POSITIVE_INFINITY
-    this.#limitsEarlyTimers = model.world.timersEarly !== Number.POSITIVE_INFINITY
+    this.#limitsEarlyTimers = limitsEarlyTimers(model.world)
+    this.#earlyCost = earlyCosts(this.parts)
     this.#pausing = model.world.faults.pauses > 0 || model.schedule.some(act => act.kind === 'pause')
     this.#from = this.#successor.next
   }
@@ -128,17 +131,8 @@ export class Space {
   }
 
   #start(): string | undefined {
-    const { locals, rounds, world, start, width, surroundingsAt } = this.parts
-    const state = new Int32Array(width)
-    for (const [i, local] of locals.entries()) state[i] = local.down()
-    state[surroundingsAt] = world.id({
-      blocks: locals.map(() => 0),
-      cuts: [],
-      left: initialBudgets(this.model.world),
-      paused: [],
-      done: this.#initial ? -1 : 0,
-      open: [],
-    })
+    const { locals, rounds, world, start, surroundingsAt } = this.parts
+    const state = beforeStart(this.parts)
     if (this.#firstRing && this.#firstRingBranches !== false) {
       const root = state.with(surroundingsAt, world.id({ ...world.at(state[surroundingsAt] as number), done: -1 }))
       this.#successor.load(root)
@@ -312,7 +306,7 @@ export class Space {
   }
 
   #isUp(node: number): boolean {
-    return (this.parts.locals[node] as Locals).states.at(this.#from[node] as number).up
+    return this.parts.locals[node]?.states.at(this.#from[node] as number).up === true
   }
 
   /** A paused node takes no steps: its messages wait, and its timers fire late. */
@@ -323,14 +317,16 @@ export class Space {
   #expandTimers(): void {
     const { locals, world, surroundingsAt } = this.parts
     const surroundings = this.#from[surroundingsAt] as number
-    const spent = this.#limitsEarlyTimers && this.#busy() ? world.spend(surroundings, budgetIndex.early) : surroundings
-    if (spent < 0) return
+    const isEarly = this.#limitsEarlyTimers && this.#busy()
+    if (isEarly && !this.model.world.timerBudgets && world.spend(surroundings, budgetIndex.early) < 0) return
     for (let node = 0; node < locals.length; node++) {
       if (this.#isPaused(node)) continue
-      const local = locals[node] as Locals
-      const { timers } = local.states.at(this.#from[node] as number)
-      for (let i = 0; i < timers.length; i++)
-        this.#take(kindOf.timer, node, timers[i] as number, timers[i] as number, spent)
+      for (const timer of (locals[node] as Locals).states.at(this.#from[node] as number).timers) {
+        const cost = isEarly ? this.#earlyCost(node, timer) : undefined
+        const isFree = !cost || (cost.unlessDown !== undefined && !this.#isUp(cost.unlessDown - 1))
+        const spent = isFree ? surroundings : world.spend(surroundings, cost.budget)
+        if (spent >= 0) this.#take(kindOf.timer, node, timer, timer, spent)
+      }
     }
   }
 

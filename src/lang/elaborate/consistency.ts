@@ -32,6 +32,7 @@ function checkClocks(world: World, refuse: Refuse): void {
     refuse('clocks', 'clock drift must be less than one', '`drift 1 in 10`')
   if (clocks && world.timersEarly !== Number.POSITIVE_INFINITY)
     refuse('timersEarly', 'with timed clocks a timer fires when it expires', 'remove this clause')
+  if (clocks) refuse('timerEarly', 'with timed clocks a timer fires when it expires', 'remove this clause')
   if (running && transport !== 'datagram') refuse('clocks', 'running clocks require datagram links', '`links datagram`')
   if (running && running.least > running.most) refuse('clocks', 'the minimum time between faults exceeds the maximum')
   const unbounded = Object.entries(world.faults).find(

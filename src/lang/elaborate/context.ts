@@ -95,9 +95,12 @@ export interface MachineScope {
 
 /** The model whose properties and configurations are being elaborated. */
 export interface ModelScope {
+  /** For errors in a clause that a base model has. */
+  readonly name?: string
   readonly groups: Map<string, readonly string[]>
   /** The machines that every node has. */
   readonly common: readonly string[]
+  readonly idsOf: (group: string) => readonly number[] | undefined
   readonly machinesOfNode: (id: number) => readonly string[] | undefined
   readonly machine: (name: string) => TMachine | undefined
   readonly monitors: Map<string, TMachine>
@@ -134,10 +137,29 @@ export interface Scope {
   readonly usedSlots: Set<string>
 }
 
+/** Each error may search all names for a hint, so checking ends after this many. */
+const maxErrors = 100
+
+export class TooManyErrors extends Error {
+  readonly diagnostics: Diagnostic[]
+
+  constructor(found: readonly Diagnostic[]) {
+    super()
+    const errors = found.filter(one => one.severity === 'error')
+    const last = errors.pop() as Diagnostic
+    this.diagnostics = [
+      ...errors,
+      { ...last, hint: `this is error ${maxErrors}, and the rest of the specs was not checked` },
+    ]
+  }
+}
+
 function reporter(severity: 'error' | 'warning') {
   return (scope: Pick<Scope, 'program' | 'module'>, code: string, span: Span, message: string, hint?: string): void => {
     const file = span.file ?? scope.module.file
     scope.program.diagnostics.push({ severity, code, message, file, span, ...(hint && { hint }) })
+    if (severity === 'error' && scope.program.diagnostics.filter(one => one.severity === 'error').length >= maxErrors)
+      throw new TooManyErrors(scope.program.diagnostics)
   }
 }
 

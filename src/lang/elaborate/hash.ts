@@ -34,6 +34,32 @@ export function hashOf(
   return hash.digest('hex')
 }
 
+/**
+ * A digest of what the hash leaves open: which module each `use` takes a name from, if several of the machine's modules declare that
+ * name. It is absent if none does. It cannot be a part of the hash, by which stored traces find their specs.
+ */
+export function importsOf(program: Program, roots: readonly Module[]): string | undefined {
+  const modules = new Set(roots)
+  for (const one of modules)
+    for (const use of one.tree.uses) {
+      const next = program.modules.get(use.module.text)
+      if (next) modules.add(next)
+    }
+  const declarations = [...modules].flatMap(one =>
+    one.tree.items.flatMap(item => ('name' in item ? item.name.text : [])),
+  )
+  const counts = Map.groupBy(declarations, name => name)
+  const order = [...modules].map(one => one.name)
+  const choices = [...modules].flatMap((one, user) =>
+    one.tree.uses.flatMap(({ module, names }) =>
+      names.flatMap(({ text }) =>
+        (counts.get(text)?.length ?? 0) > 1 ? `${user} ${text} ${order.indexOf(module.text)}` : [],
+      ),
+    ),
+  )
+  return choices.length > 0 ? createHash('sha256').update(choices.sort().join()).digest('hex').slice(0, 16) : undefined
+}
+
 /** The tokens of each declaration of a file, on one line each. The result is independent of layout and comments. */
 export function bareTexts(text: string, tree: FileTree): string[] {
   return tree.items.map(({ span }) => {

@@ -16,7 +16,7 @@ import {
 import { coverage, inputName, refuseUnknownPhases, warnUnused } from './coverage.ts'
 import { exprOf } from './expr.ts'
 import { bodyOf, fnSignature, refuseRecursion } from './functions.ts'
-import { hashOf } from './hash.ts'
+import { hashOf, importsOf } from './hash.ts'
 import { recordNamed, resolveType } from './names.ts'
 import { includedBy, membersOf, scopeAt } from './parts.ts'
 import { propertyStub } from './property.ts'
@@ -103,6 +103,7 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
     span: decl.span,
     decl,
     hash: hashOf(program, module, written, included),
+    imports: importsOf(program, [module, ...included.map(one => one.module)]),
     included: included.map(part => ({ file: part.module.file, span: part.decl.span })),
     config,
     phases: phases.map(one => one.text),

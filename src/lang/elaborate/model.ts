@@ -117,7 +117,7 @@ export function elaborateModel(
       return found ? [found] : []
     }),
   )
-  const model = modelScope(program, bases, monitors)
+  const model = { ...modelScope(program, bases, monitors), name: decl.name.text }
   const groups: TGroup[] = bases.map((base, i) => {
     const given = nodes[i] as Group
     const ofScenario = (configs ?? []).filter(one => appliesTo(one, base.stack, stacks))
@@ -249,6 +249,10 @@ export function modelScope(
   return {
     groups: new Map(groups.map((group, i) => [group.name, names[i] ?? []])),
     common,
+    idsOf: name => {
+      const group = groups.find(one => one.name === name)
+      return group && Array.from({ length: group.count }, (_, i) => group.first + i)
+    },
     machinesOfNode: id => names[groups.findIndex(group => id >= group.first && id < group.first + group.count)],
     machine: name =>
       groups.flatMap(group => group.stack.machines).find(one => one.name === name) ?? program.machines.get(name),

@@ -79,8 +79,18 @@ function isOption(scope: Scope, right: Expr, type: Type): boolean {
   return made.type.kind === 'option'
 }
 
+/** In `n.phase in { Idle, Busy }`, the left side says whose variants these are. */
+function casesWanted(scope: Scope, left: Expr, right: Expr): Type | undefined {
+  if ((right.kind !== 'set' && right.kind !== 'list') || right.items.some(one => one.kind !== 'upper')) return undefined
+  const { type } = infer(
+    { ...scope, program: { ...scope.program, diagnostics: [] }, slots: new Map(scope.slots) },
+    left,
+  )
+  return type.kind === 'enum' ? { kind: right.kind, of: type } : undefined
+}
+
 function membership(scope: Scope, { left, right, span }: Binary, positive: boolean): TExpr {
-  const b = infer(scope, right)
+  const b = infer(scope, right, casesWanted(scope, left, right))
   const type = b.type
   const of = type.kind === 'set' || type.kind === 'list' ? type.of : type.kind === 'map' ? type.key : unknown
   if (!['set', 'list', 'map'].includes(type.kind) && !isUnknown(type))
@@ -168,7 +178,7 @@ export function isExpr(scope: Scope, expr: ExprOfKind<'is'>): TExpr {
       'MU038',
       expr.pattern.span,
       '`is` binds names only at the beginning of the condition of `if` or `when`',
-      'use `_`, or `match`',
+      'put it first, as in `if x is Some(v) and …`, or use `_` or `match`',
     )
   return { kind: 'is', subject, pattern, type: bool, span }
 }

@@ -60,6 +60,7 @@ export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string):
     model: {
       groups: new Map(),
       common: [],
+      idsOf: () => undefined,
       machinesOfNode: () => undefined,
       machine: () => undefined,
       monitors: new Map(),

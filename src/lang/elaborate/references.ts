@@ -15,7 +15,7 @@ import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
 import { declaredAs, isNamed, memberName, named } from './source-names.ts'
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
-import { dotOfView, groupNamed, predefinedNames } from './views.ts'
+import { dotOfView, groupNamed, nodeWithId, predefinedNames } from './views.ts'
 
 /** Resolves a lower-case name: a local, a field, `self`, `phase`, a constant or a group. */
 
@@ -341,6 +341,8 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
   const base = infer(scope, expr.base)
   if (base.type.kind === 'view' || (scope.model && !scope.configuring && expr.base.kind === 'number'))
     return dotOfView(scope, base, name, span)
+  const followed = nodeWithId(scope, base, name)
+  if (followed) return dotOfView(scope, followed, name, span)
   if (base.type.kind === 'record') {
     const field = named(scope, base.type.fields, name)
     if (field) return { kind: 'get', base, name: field.name, type: field.shape, span }

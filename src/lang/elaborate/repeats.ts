@@ -119,6 +119,8 @@ function singleClauses(clause: WorldClause): string[] {
       return ['kills', 'crashes'].includes(clause.fault) ? ['`crashes` or `kills`'] : [`\`${clause.fault}\``]
     case 'timersEarly':
       return ['`timers early`']
+    case 'timerEarly':
+      return clause.timers.map(one => `\`timer ${one.text} early\``)
     case 'clocks':
     case 'schedule':
     case 'gone':

@@ -80,12 +80,33 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
   return failed(span)
 }
 
+/**
+ * In a property, an id in front of a dot is that node, as in `n.next.up`. The member is looked up in the machines that all nodes have,
+ * and then in those of the nodes in scope and of the groups. Returns `undefined` elsewhere.
+ */
+export function nodeWithId(scope: Scope, id: TExpr, member: Ident): TExpr | undefined {
+  if (id.type.kind !== 'node' || scope.configuring) return undefined
+  const known = [...scope.locals.values()].flatMap(({ type }) => (type.kind === 'view' ? [type.machines] : []))
+  const candidates = [...(scope.model ? [scope.model.common] : []), ...known, ...(scope.model?.groups.values() ?? [])]
+  const has = (machine: string): boolean =>
+    machine === member.text || partOf(scope, machine, id, member, id.span) !== undefined
+  const machines = candidates.find(one => one.some(has))?.filter(has) ?? candidates[0]
+  if (!machines) return undefined
+  const needed = ofEveryNode.includes(member.text) ? [] : machines
+  return { kind: 'viewOf', id, type: { kind: 'view', machines: needed }, span: id.span }
+}
+
 /** A number in front of a dot is the node of that id. */
 function numbered(scope: Scope, id: TExpr): TExpr {
   const value = id.kind === 'literal' ? id.value : undefined
   const machines = typeof value === 'number' ? scope.model?.machinesOfNode(value) : undefined
   if (!machines) {
-    report(scope, 'MU033', id.span, `this model has no node ${String(value)}`)
+    report(
+      scope,
+      'MU033',
+      id.span,
+      `${scope.model?.name ? `the model ${scope.model.name}` : 'this model'} has no node ${String(value)}`,
+    )
     return failed(id.span)
   }
   return { kind: 'viewOf', id: { ...id, type: nodeId }, type: { kind: 'view', machines }, span: id.span }

@@ -1,7 +1,7 @@
 import type { RecordShape, Shape } from '../../core/shape.ts'
 import { defaultOf } from '../defaults.ts'
 import type { Fault, Ident, LinkOption, ModelPart, Source, WorldClause } from '../tree.ts'
-import type { TExpr, TInitially, TOperator, TWorld, Type } from '../typed.ts'
+import type { TExpr, TInitially, TOperator, TTimerBudget, TWorld, Type } from '../typed.ts'
 import { refuseInconsistentWorld } from './consistency.ts'
 import {
   didYouMean,
@@ -20,6 +20,7 @@ import { firstAt } from './repeats.ts'
 import { handles, scheduleOf } from './schedule.ts'
 import { isNamed, named } from './source-names.ts'
 import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } from './types.ts'
+import { nodesAt, scopesOf, timerBudgetsOf } from './world-scopes.ts'
 
 type Part<K extends ModelPart['kind']> = Extract<ModelPart, { kind: K }>
 
@@ -58,6 +59,8 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
     schedule: [],
   }
   let kills = false
+  const faultsAt = new Map<string, readonly number[]>()
+  const timerBudgets = new Map<string, TTimerBudget>()
   let initially: (TInitially & { readonly level: number })[] = []
   const parts = layers.flatMap((layer, level) => layer.map(one => ({ ...one, level })))
   for (const { part, module, level } of parts)
@@ -68,6 +71,11 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
         case 'faults':
           faults[budgetOf(clause)] = clause.most ?? Number.POSITIVE_INFINITY
           if (budgetOf(clause) === 'crashes') kills = clause.fault === 'kills' && clause.most !== 0
+          if (clause.at) faultsAt.set(budgetOf(clause), nodesAt(scope, clause))
+          else faultsAt.delete(budgetOf(clause))
+          break
+        case 'timerEarly':
+          for (const one of timerBudgetsOf(scope, clause)) timerBudgets.set(`${one.machine} ${one.timer.name}`, one)
           break
         case 'operator': {
           const one = operatorOf(scope, clause)
@@ -97,6 +105,7 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
     ...made,
     faults,
     ...(kills && { kills }),
+    ...scopesOf(faultsAt, timerBudgets),
     operators: [...operators.values()].flatMap(one => one.lines),
     ...(initially.length > 0 && { initially: initially.map(({ level: _, ...one }) => one) }),
   }
@@ -110,7 +119,7 @@ type Settings = Omit<TWorld, 'faults' | 'operators'>
 function withSetting(
   scope: Scope,
   made: Settings,
-  clause: Exclude<WorldClause, Injecting | { kind: 'faults' }>,
+  clause: Exclude<WorldClause, Injecting | { kind: 'faults' | 'timerEarly' }>,
 ): Settings {
   switch (clause.kind) {
     case 'links': {

@@ -65,6 +65,8 @@ const stumbles = {
     count := max(1 2)                         ⇒ comma is missing
     log := [1, 2,]                            ⇒ remove the comma
     log := [x for x in log if x > 0]          ⇒ where
+    log := log[0..1]                          ⇒ take(l, n)
+    when ok and boss is Some(b)               ⇒ put it first
     log := log[1:]                            ⇒ drop(l, n)
     log := Append(log, 1)                     ⇒ append(xs, x)
     votes.add(peer)                           ⇒ xs + { x }
@@ -138,6 +140,7 @@ const stumbles = {
     scenario "a" on Three { lose Vot to 1 }   ⇒ Vote
     scenario "a" on Three { fire rety at 1 }  ⇒ retry`,
   model: String.raw`
+    fn ready(): bool = true                   ⇒ outside the model
     invariant safe: 1.ok                      ⇒ always name
     always forall n in nodes: n.ok            ⇒ needs a name
     always Safe: 1.ok                         ⇒ lower case

@@ -117,10 +117,16 @@ const statements: readonly Idiom[] = [
   [/\barm \w+ (after )?▸/, 'write `arm timer for 5s`'],
   [/\b(forall|exists) ?(\w+ ?)?▸/, quantifier],
   [/[^\w\])] ?\([^()]*▸,/, `there are no tuples: ${record}`],
+  [/\w\[[^\]]*▸\.\./, 'parts of a list are `take(l, n)` and `drop(l, n)`', ']'],
   [/\[[^\]]*▸:/, 'parts of a list are `take(l, n)` and `drop(l, n)`', ']'],
 ]
 
 const declarations: readonly Idiom[] = [
+  [
+    /^▸fn\b/,
+    'declare it outside the model, with a machine as the type of a node: `fn isReady(n: Server): bool = …`',
+    'monitors',
+  ],
   [/\bphases ▸[{=:]/, 'write `phases Idle, Busy`'],
   [/\bon (timer|timeout|message|signal|receive) ▸/, 'write only the name: `on retry { … }`'],
   [/\bon \w+ ?▸,/, 'a handler takes one input; put shared code in a `routine`'],

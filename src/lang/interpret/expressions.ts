@@ -166,8 +166,18 @@ function compileView(expr: TExpr, scope: Scope): Compiled {
   switch (expr.kind) {
     case 'viewId':
       return compile(expr.base, scope)
-    case 'viewOf':
-      return compile(expr.id, scope)
+    case 'viewOf': {
+      const id = compile(expr.id, scope)
+      if (expr.id.kind === 'literal') return id
+      const machines = expr.type.kind === 'view' ? expr.type.machines : []
+      return frame => {
+        const [node, all] = [id(frame) as NodeId, world(frame)]
+        if (all.group('nodes').includes(node) && machines.every(one => all.viewField(node, one, 'armed') !== undefined))
+          return node
+        const lacks = machines.length > 0 ? ` with ${machines.join(' and ')}` : ''
+        throw new Breach(positionIn(scope.file, at(expr)), `there is no node ${node}${lacks}`)
+      }
+    }
     case 'viewUp': {
       const base = compile(expr.base, scope)
       return frame => world(frame).viewUp(base(frame) as NodeId)

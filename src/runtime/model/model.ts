@@ -2,12 +2,13 @@ import { statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { type Codec, jsonCodec, messagesOf, type Spoken, shapeOf } from '../../core/codec.ts'
 import type { AnyMachine, Named, NodeId } from '../../core/machine.ts'
+import { isGeneratedFrom } from '../../core/machine.ts'
 import { fromPlain } from '../../core/plain.ts'
 import type { Node } from '../../core/stack.ts'
 import { whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
-import type { TModel, TProgram } from '../../lang/typed.ts'
+import type { TMachine, TModel, TProgram } from '../../lang/typed.ts'
 import { linkMachines, loadModels, machinesOf, modelsOf } from '../../spec-loader/load.ts'
 import { unknownModelMessage } from '../../spec-loader/no-model.ts'
 import { print } from '../../spec-loader/problems.ts'
@@ -98,7 +99,9 @@ async function read(name: string, folder: string | undefined): Promise<{ program
 
 async function link(program: TProgram, generated: readonly AnyMachine[]): Promise<(name: string) => AnyMachine> {
   const declared = machinesOf(program)
-  const stale = generated.find(({ name, hash }) => (declared.get(name)?.hash ?? hash) !== hash)
+  const stale = generated.find(
+    one => declared.has(one.name) && !isGeneratedFrom(one, declared.get(one.name) as TMachine),
+  )
   if (stale) throw new SetupError(`${stale.name} was generated from a different version of its spec: run muster gen`)
   const others = await linkMachines(program)
   return name => generated.find(one => one.name === name) ?? others(name)

@@ -6,6 +6,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Random } from '../../core/random.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
+import { mayHave } from '../../lang/typed.ts'
 import type { Action } from '../fault.ts'
 import type { Sim } from '../sim.ts'
 import type { Run } from './run.ts'
@@ -30,8 +31,9 @@ export function planFaults(run: Run, { nodes, world }: ClosedModel, r: Random): 
     if (budget === 'partitions') return partition()
     if (budget === 'cuts') return cut()
     const running = ids.filter(id => up(id) && !paused(id))
-    if (running.length < 2) return undefined
-    const node = r.pick(running)
+    const exposed = running.filter(id => mayHave(world, budget, id))
+    if (running.length < 2 || exposed.length === 0) return undefined
+    const node = r.pick(exposed)
     if (budget === 'reboots') return { kind: 'reboot', node }
     if (budget === 'pauses') {
       repairs.push({ kind: 'resume', node })

@@ -5,6 +5,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import { hears } from '../../core/stack.ts'
 import type { ClosedAct, ClosedModel } from '../../explore/model/closed.ts'
 import { afterSpending, budgetIndex, initialBudgets } from '../../explore/state/budgets.ts'
+import { mayHave } from '../../lang/typed.ts'
 import type { Action, Drift, MessageFault, Transmission } from '../fault.ts'
 import type { Sim } from '../sim.ts'
 import type { FaultSource, Wait } from './source.ts'
@@ -172,11 +173,14 @@ export class RandomFaults implements FaultSource {
     const [node, to] = [r.pick(this.#ids), r.pick(this.#ids)]
     if (sim.up(node) && !sim.paused(node)) {
       const other = running?.leaving ? 'leave' : views || running ? 'crash' : 'crashWithin'
-      yield { action: { kind: r.chance(0.6) ? 'crash' : other, node }, budget: budgetIndex.crashes }
-      yield { action: { kind: 'reboot', node }, budget: budgetIndex.reboots }
+      const kind = r.chance(0.6) ? 'crash' : other
+      const may = (fault: 'crashes' | 'reboots' | 'pauses'): boolean => mayHave(this.#model.world, fault, node)
+      if (may('crashes')) yield { action: { kind, node }, budget: budgetIndex.crashes }
+      if (may('reboots')) yield { action: { kind: 'reboot', node }, budget: budgetIndex.reboots }
       // Here only a reboot keeps the datagrams in flight to a node.
-      if (kills && faults.restarts === Infinity) yield { action: { kind: 'reboot', node }, budget: budgetIndex.crashes }
-      yield { action: { kind: 'pause', node }, budget: budgetIndex.pauses }
+      if (kills && faults.restarts === Infinity && may('crashes'))
+        yield { action: { kind: 'reboot', node }, budget: budgetIndex.crashes }
+      if (may('pauses')) yield { action: { kind: 'pause', node }, budget: budgetIndex.pauses }
     }
     if (node === to || !sim.reach.reaches(node, to)) return
     yield { action: { kind: 'cut', from: node, to }, budget: budgetIndex.cuts }

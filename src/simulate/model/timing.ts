@@ -1,4 +1,5 @@
 import type { ClosedModel } from '../../explore/model/closed.ts'
+import { limitsEarlyTimers } from '../../lang/typed.ts'
 
 /** The latency of messages in milliseconds. `most` is infinite if the model allows any delay. */
 export interface Latency {
@@ -10,7 +11,7 @@ export interface Latency {
 const brief = 5
 
 export function latencyOf({ world, delay }: ClosedModel): Latency {
-  if (!delay) return { usual: 1, most: world.running || Number.isFinite(world.timersEarly) ? brief : Infinity }
+  if (!delay) return { usual: 1, most: world.running || limitsEarlyTimers(world) ? brief : Infinity }
   const tick = world.clocks?.tick ?? 1
   return { usual: Math.min(Math.max(1, delay.least * tick), delay.most * tick), most: delay.most * tick }
 }

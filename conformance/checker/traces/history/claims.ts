@@ -66,7 +66,10 @@ function whyNotBinding(other: TModel, { model, program, machineOf }: Subject): s
   if (ours.length !== theirs.length || ours.some((one, i) => !same(one, theirs[i])))
     return `${other.name} differs from ${model.name} in its nodes or configurations`
   const allowed = behavioursOf(other.world)
-  const covers = behavioursOf(model.world).every(one => allowed.includes(one))
+  const scopes = ({ faultsAt, timerBudgets }: TWorld) =>
+    JSON.stringify([faultsAt, timerBudgets?.map(one => [one.timer.name, `${one.most}`, one.peer])])
+  const covers =
+    behavioursOf(model.world).every(one => allowed.includes(one)) && scopes(model.world) === scopes(other.world)
   return covers ? undefined : `the world of ${other.name} allows less than that of ${model.name}`
 }
 

@@ -2,6 +2,7 @@ import type { Node } from '../../../../src/core/stack.ts'
 import { type LocalDeadline, NodeDeadlines } from '../../../../src/explore/model/node-deadlines.ts'
 import { overdueText } from '../../../../src/explore/model/open-goals.ts'
 import { siteOf } from '../properties.ts'
+import type { Stretch } from '../stretch.ts'
 import { timeText } from './report.ts'
 import { lateSlack, type Moment, type RuleChecker } from './rules.ts'
 
@@ -10,11 +11,18 @@ interface Place {
   readonly time: number
 }
 
+/** Only a daemon that records its pauses is held to the deadlines of Muster's own machines. */
+export function deadlinesOf(stretch: Stretch, now: Readonly<Moment>, checked: Set<string>): RuleChecker[] {
+  const { header, release, life } = stretch
+  if (!life || !header.observed || header.model !== undefined || !release.deadlines) return []
+  return [deadlineRules(release.deadlines, life.configured, now, checked)]
+}
+
 /**
  * `inTime`: the deadlines that the specs state for a daemon, by its own clock and without its pauses. `nodeNow` has the settings of the
  * latest reload. The names of those that apply to this node are added to `checked`.
  */
-export function deadlineRules(
+function deadlineRules(
   all: readonly LocalDeadline[],
   nodeNow: () => Node,
   now: Readonly<Moment>,

@@ -466,6 +466,7 @@ export const AnyDisk: Machine<AnyDiskConfig, AnyDiskState, {
   name: 'AnyDisk',
   module: 'cluster/models/contracts/disk',
   hash: $hashes['cluster/models/contracts/disk.AnyDisk'],
+  imports: '892d131b47fde7cf',
   config: settings.fields,
   phases: [],
   state: rules.state,

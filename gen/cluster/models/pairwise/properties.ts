@@ -210,6 +210,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
   hash: $hashes['cluster/models/pairwise/properties.Restraint'],
+  imports: '8434f3413d7ff133',
   config: settings.fields,
   phases: [],
   state: rules.state,

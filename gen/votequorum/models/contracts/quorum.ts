@@ -121,6 +121,7 @@ export const QuorumContract: Machine<QuorumContractConfig, QuorumContractState> 
   name: 'QuorumContract',
   module: 'votequorum/models/contracts/quorum',
   hash: $hashes['votequorum/models/contracts/quorum.QuorumContract'],
+  imports: 'b745a409a903abae',
   config: settings.fields,
   phases: [],
   state: rules.state,
