@@ -27,7 +27,7 @@ export const $hashes = {
   'cluster/models/editor.Editor': 'dc56de3b012799668602b23024271f8e9b299bd428a34143b8a95fc994fea40b',
   'cluster/models/editor.PromptDisk': '4225979fdf1b97d35aad3baf470cf8621d8b490c70ae1bd70dbc2dd5484481fb',
   'cluster/models/edits.Writer': '6774e48fdc32e8f24d926ea6429911127a567b4fee5444cefaf67d6fc7d02f03',
-  'cluster/models/evidence.RecordedActivity': 'ba3f9eac43a86b54bcfe5e2d72d1bd777f83910e153724b116235e9b6d94e629',
+  'cluster/models/evidence.RecordedActivity': '630aaa0a7e1e69965371b68c89efee2130f671b61d8168cb4011721a63838590',
   'cluster/models/evidence.RecordedFencing': 'd0c9019f48d4119df20e80de4dd69f70a49aa629c03539624b92791726279f44',
   'cluster/models/failed-plans.Spoiler': '43111a12d3f3c9473be040f6c37038e75450fa056acb6e3a43dc935f817f6cb1',
   'cluster/models/failed-plans.Repeater': 'c8a00c092fcd869ee3e996bfbcd9e690b8708e8884911a3574edaf08ce34686c',

@@ -388,7 +388,7 @@ export class Pass {
       return this.#verdicts.undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#verdicts.undetermined([noEvents], [])
-    const found = own?.judgement === 'rejected' ? own : (this.#verdicts.secondPrimaries() ?? own)
+    const found = own?.judgement === 'rejected' ? own : (this.#verdicts.doubts() ?? own)
     if (found) return found
     const broken = this.#checkers.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#verdicts.coverage() }

@@ -11,6 +11,7 @@ import type { PropertyCheckers } from './property-checkers.ts'
 import { type Refusal, rejectionOf } from './rejection.ts'
 import type { Located } from './selection.ts'
 import type { Stretch } from './stretch.ts'
+import { leavesDoubt } from './warnings.ts'
 
 /** Gives the verdict of a pass, with what that has covered so far. */
 export class Verdicts {
@@ -53,9 +54,9 @@ export class Verdicts {
     return { judgement: 'undetermined', reasons, diagnostics, ...this.coverage() }
   }
 
-  /** The verdict if a monitor has found a primary that the cluster has not promoted. */
-  secondPrimaries(): Judgement | undefined {
-    const found = [...this.#extent.warnings.values()].flatMap(one => (one.kind === 'secondPrimary' ? one.text : []))
+  /** The verdict if a warning leaves a guarantee in doubt. */
+  doubts(): Judgement | undefined {
+    const found = (this.coverage().warnings ?? []).filter(leavesDoubt).map(one => one.text)
     return found.length > 0 ? this.undetermined(found, []) : undefined
   }
 

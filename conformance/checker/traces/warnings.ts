@@ -8,7 +8,8 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 /** Each `text` is a clause, which calls a node `node N`. A `note` is the same fact as `Coverage.notes` has it. */
 export type Warning = { readonly text: string; readonly note?: string } & (
   | ({ readonly kind: 'stateLost' } & Place)
-  | { readonly kind: 'unknownRole' | 'startInIsolation'; readonly resource: string }
+  | { readonly kind: 'unknownRole'; readonly resource: string }
+  | { readonly kind: 'startInIsolation'; readonly resource: string; readonly isCertain: boolean }
   | ({ readonly kind: 'secondPrimary' } & SecondPrimary & Place)
 )
 
@@ -36,13 +37,21 @@ export function unknownRoles(activity: RecordedActivityState | undefined): Warni
   }))
 }
 
-/** Names each resource that a node has started after a fabric device had isolated it. */
+/** Names each resource that a node has started after a device had isolated it, or had reported it as off. */
 export function startsInIsolation(activity: RecordedActivityState | undefined): Warning[] {
-  return [...(activity?.startedCutOff ?? [])].map(([resource, { items: nodes }]) => ({
-    kind: 'startInIsolation',
-    resource,
-    text: `${resource} was started on ${nodesText(nodes)} after a fabric device had isolated it, which is safe only if that device cuts off all that ${resource} shares`,
-  }))
+  return [...(activity?.startedCutOff ?? [])].map(([resource, starts]) => {
+    const isCertain = [...starts].every(([, certain]) => certain)
+    const cause = isCertain
+      ? 'a fabric device had isolated it, which is safe only if that device cuts off'
+      : 'a device had reported it as off, which is safe only if that is no power switch but cuts off'
+    const text = `${resource} was started on ${nodesText([...starts].map(([node]) => node))} after ${cause} all that ${resource} shares`
+    return { kind: 'startInIsolation', resource, isCertain, text }
+  })
+}
+
+/** Whether the run may have broken a guarantee in a way that no property can judge. */
+export function leavesDoubt(warning: Warning): boolean {
+  return warning.kind === 'secondPrimary' || (warning.kind === 'startInIsolation' && !warning.isCertain)
 }
 
 /** `activity` has heard the signal. The cluster has not promoted this instance, so no property is violated. */

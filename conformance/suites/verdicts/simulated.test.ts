@@ -3,6 +3,7 @@ import { doubt } from '../../../src/simulate/cluster/conditions.ts'
 import { runSchedule } from '../../../src/simulate/cluster/run.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
 import { keptTrial } from '../../../src/simulate/cluster/testing/kept-run.ts'
+import { withCibs } from '../../../src/simulate/cluster/testing/play.ts'
 import { guaranteeWatch } from './faulty-runs.ts'
 import { doubtIn, rejectionIn, withRecordedRun } from './simulated.ts'
 
@@ -94,10 +95,18 @@ test('a second start is named as not checked if the fencing may lie in a gap of 
   expect(verdict.notes.join('\n')).toContain('whether address had ended on node 2 before it started elsewhere')
 })
 
-test('two nodes that have isolated each other and both start a resource are accepted, with a warning', async () => {
+test('two nodes that have isolated each other are not rejected, and undetermined if the device may be a power switch', async () => {
   const [verdict] = await recorded('mutual-isolation', ({ check }) => check())
-  expect(verdict.judgement).toBe('accepted')
-  expect(verdict.warnings).toContainEqual(expect.objectContaining({ kind: 'startInIsolation' }))
+  expect(verdict).toMatchObject({
+    judgement: 'undetermined',
+    reasons: expect.arrayContaining([expect.stringMatching(/^address was started on .* reported it as off/)]),
+  })
+  const trial = withCibs(keptTrial('mutual-isolation', spec), cib =>
+    cib.replace(/(name="stonith-action" value=")off/, '$1reboot'),
+  )
+  const [certain] = await withRecordedRun(trial, ({ check }) => check())
+  expect(certain.judgement).toBe('accepted')
+  expect(certain.warnings).toContainEqual(expect.objectContaining({ kind: 'startInIsolation', isCertain: true }))
 })
 
 test('a handover between restarted members whose clocks drift is accepted', async () => {

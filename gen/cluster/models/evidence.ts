@@ -15,6 +15,7 @@ import {
   intersect,
   keysOf,
   meets,
+  merge,
   only,
   pairs,
   put,
@@ -166,10 +167,11 @@ export interface RecordedActivityState {
   readonly unfences: boolean
   readonly reboots: boolean
   /**
-   * The daemons that a fabric device has cut off from their storage. What they start does not count, and `muster conform` names it.
+   * The daemons that a device may have cut off from their storage, and whether that is certain: with `stonith-action=off`, a power
+   * switch gets the same calls. What they start does not count, and `muster conform` names it.
    */
-  readonly cutOff: SortedSet<NodeId>
-  readonly startedCutOff: SortedMap<string, SortedSet<NodeId>>
+  readonly cutOff: SortedMap<NodeId, boolean>
+  readonly startedCutOff: SortedMap<string, SortedMap<NodeId, boolean>>
   /**
    * What was active when its node's trace ended, and counts as ended only because unrecorded steps may have stopped or fenced it.
    */
@@ -199,8 +201,8 @@ function freshOfRecordedActivity(): RecordedActivityState {
     isolates: false,
     unfences: false,
     reboots: true,
-    cutOff: emptySet<NodeId>(),
-    startedCutOff: emptyMap<string, SortedSet<NodeId>>(),
+    cutOff: emptyMap<NodeId, boolean>(),
+    startedCutOff: emptyMap<string, SortedMap<NodeId, boolean>>(),
     presumedEnded: emptyMap<Role, SortedSet<NodeId>>(),
     unproven: emptyMap<string, SortedSet<NodeId>>(),
     armed: emptySet(),
@@ -253,7 +255,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(12, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(13, valueAt(state.limits, node, '102:15'))
+  state.latest = x.wrote(13, valueAt(state.limits, node, '103:15'))
   state.isolates = x.wrote(14, state.isolates || transition.work.options.unfencing)
   state.unfences = x.wrote(15, transition.work.options.unfencing)
   state.reboots = x.wrote(16, transition.work.options.fenceAction === 'reboot')
@@ -288,17 +290,20 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
         put(
           state.startedCutOff,
           key,
-          union(get(state.startedCutOff, job.name) ?? emptySet<NodeId>(), setOf<NodeId>([node])),
+          merge(
+            get(state.startedCutOff, job.name) ?? emptyMap<NodeId, boolean>(),
+            mapOf<NodeId, boolean>([[node, valueAt(state.cutOff, node, '128:83')]]),
+          ),
         ),
       )
     }
     if (!x.asked(31, !has(state.cutOff, node))) return x.refuse(31) // the resource cannot reach what it shares
     state.begun = x.wrote(32, activated(state.begun, role, node))
-    x.assert(33, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '131:53')))
+    x.assert(33, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '132:53')))
     if (x.asked(
       34,
       size(union(placesOf(counted(x, role), role), placesOf(state.presumedEnded, role))) >
-        valueAt(most, role, '132:80') &&
+        valueAt(most, role, '133:80') &&
         has(state.presumedEnded, role),
     )) {
       const key2 = job.name
@@ -307,7 +312,7 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
         put(
           state.unproven,
           key2,
-          union(get(state.unproven, job.name) ?? emptySet<NodeId>(), valueAt(state.presumedEnded, role, '133:65')),
+          union(get(state.unproven, job.name) ?? emptySet<NodeId>(), valueAt(state.presumedEnded, role, '134:65')),
         ),
       )
     }
@@ -332,7 +337,7 @@ function onFencingOver(
   const { state } = x
   if (!x.asked(38, done2)) return x.refuse(38) // the node is as it was
   if (x.asked(39, action === 'on')) {
-    state.cutOff = x.wrote(40, without(state.cutOff, setOf<NodeId>([target])))
+    state.cutOff = x.wrote(40, dropKeys(state.cutOff, setOf<NodeId>([target])))
   } else {
     fenced(x, target, node, succeeded)
   }
@@ -351,7 +356,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
     if (msg.kind === 'Unfenced') {
       const { node: target2, done: done3 } = msg
       if (x.asked(42, done3)) {
-        state.cutOff = x.wrote(43, without(state.cutOff, setOf<NodeId>([target2])))
+        state.cutOff = x.wrote(43, dropKeys(state.cutOff, setOf<NodeId>([target2])))
         break matched
       }
     }
@@ -415,7 +420,7 @@ function onRegular(x: RecordedActivityWork, node: NodeId): void {
     x.assert(
       50,
       'reallyOff',
-      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '188:76')),
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '189:76')),
     )
   }
 }
@@ -442,7 +447,7 @@ function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
 
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.cutOff = x.wrote(56, without(state.cutOff, setOf<NodeId>([node])))
+  state.cutOff = x.wrote(56, dropKeys(state.cutOff, setOf<NodeId>([node])))
   believeOff(x, node)
   if (x.asked(57, has(state.unrecorded, node))) {
     recordedAgain(x, node)
@@ -451,7 +456,7 @@ function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
 
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.cutOff = x.wrote(58, without(state.cutOff, setOf<NodeId>([node])))
+  state.cutOff = x.wrote(58, dropKeys(state.cutOff, setOf<NodeId>([node])))
   if (x.asked(59, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
@@ -541,11 +546,8 @@ function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId, calls: 
     state.isolates = x.wrote(6, true)
   }
   const actions = setOf<string>(calls.items.map(c => c.action))
-  if (x.asked(
-    7,
-    (state.unfences || state.reboots) && has(actions, 'off') && !meets(actions, setOf<string>(['on', 'reboot'])),
-  )) {
-    state.cutOff = x.wrote(8, union(state.cutOff, setOf<NodeId>([target])))
+  if (x.asked(7, has(actions, 'off') && !meets(actions, setOf<string>(['on', 'reboot'])))) {
+    state.cutOff = x.wrote(8, put(state.cutOff, target, state.unfences || state.reboots))
   }
 }
 
@@ -579,70 +581,70 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 76, column: 5, text: 'presumedEnded := deactivated(presumedEnded, keys(presumedEnded), node)', field: 'presumedEnded' },
-  /* 1 */ { kind: 'assign', file, line: 77, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 2 */ { kind: 'assign', file, line: 78, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
-  /* 3 */ { kind: 'assign', file, line: 88, column: 5, text: 'presumedEnded := { r: nodes - placesOf(active, r) for r, nodes in before where not nodes subset placesOf(active, r) }', field: 'presumedEnded' },
-  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 5 */ { kind: 'if', file, line: 159, column: 8, text: 'fencer in unrecorded' },
-  /* 6 */ { kind: 'assign', file, line: 159, column: 31, text: 'isolates := true', field: 'isolates' },
-  /* 7 */ { kind: 'if', file, line: 161, column: 8, text: '(unfences or reboots) and "off" in actions and not actions meets { "on", "reboot" }' },
-  /* 8 */ { kind: 'assign', file, line: 162, column: 7, text: 'cutOff := cutOff + { target }', field: 'cutOff' },
-  /* 9 */ { kind: 'assign', file, line: 166, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)', field: 'presumedEnded' },
-  /* 10 */ { kind: 'assign', file, line: 167, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 191, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
-  /* 12 */ { kind: 'assign', file, line: 101, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 13 */ { kind: 'assign', file, line: 102, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 14 */ { kind: 'assign', file, line: 103, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
-  /* 15 */ { kind: 'assign', file, line: 104, column: 5, text: 'unfences := transition.work.options.unfencing', field: 'unfences' },
-  /* 16 */ { kind: 'assign', file, line: 105, column: 5, text: 'reboots := transition.work.options.fenceAction == "reboot"', field: 'reboots' },
-  /* 17 */ { kind: 'assign', file, line: 106, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 18 */ { kind: 'if', file, line: 107, column: 8, text: 'not fences' },
-  /* 19 */ { kind: 'assign', file, line: 108, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 20 */ { kind: 'when', file, line: 111, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
-  /* 21 */ { kind: 'assign', file, line: 116, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
-  /* 22 */ { kind: 'assign', file, line: 117, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { started, primary }, node)', field: 'presumedEnded' },
-  /* 23 */ { kind: 'if', file, line: 118, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
-  /* 24 */ { kind: 'assign', file, line: 119, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 25 */ { kind: 'assign', file, line: 120, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
-  /* 26 */ { kind: 'if', file, line: 121, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
-  /* 27 */ { kind: 'assign', file, line: 122, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 28 */ { kind: 'when', file, line: 124, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 29 */ { kind: 'if', file, line: 126, column: 10, text: 'node in cutOff' },
-  /* 30 */ { kind: 'assign', file, line: 127, column: 9, text: 'startedCutOff[job.name] := (get(startedCutOff, job.name) ?? {}) + { node }', field: 'startedCutOff' },
-  /* 31 */ { kind: 'when', file, line: 129, column: 12, text: 'node not in cutOff', reason: 'the resource cannot reach what it shares' },
-  /* 32 */ { kind: 'assign', file, line: 130, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
-  /* 33 */ { kind: 'assert', file, line: 131, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
-  /* 34 */ { kind: 'if', file, line: 132, column: 10, text: 'size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded' },
-  /* 35 */ { kind: 'assign', file, line: 133, column: 9, text: 'unproven[job.name] := (get(unproven, job.name) ?? {}) + presumedEnded[role]', field: 'unproven' },
-  /* 36 */ { kind: 'if', file, line: 139, column: 8, text: 'action in { "off", "on" }' },
-  /* 37 */ { kind: 'assign', file, line: 139, column: 36, text: 'isolates := true', field: 'isolates' },
-  /* 38 */ { kind: 'when', file, line: 142, column: 10, text: 'done', reason: 'the node is as it was' },
-  /* 39 */ { kind: 'if', file, line: 143, column: 8, text: 'action == "on"' },
-  /* 40 */ { kind: 'assign', file, line: 143, column: 25, text: 'cutOff := cutOff - { target }', field: 'cutOff' },
-  /* 41 */ { kind: 'where', file, line: 148, column: 45, text: 'done' },
-  /* 42 */ { kind: 'where', file, line: 149, column: 36, text: 'done' },
-  /* 43 */ { kind: 'assign', file, line: 149, column: 44, text: 'cutOff := cutOff - { target }', field: 'cutOff' },
-  /* 44 */ { kind: 'where', file, line: 150, column: 37, text: 'from in unrecorded' },
-  /* 45 */ { kind: 'where', file, line: 151, column: 44, text: 'satellite in unrecorded' },
-  /* 46 */ { kind: 'where', file, line: 152, column: 15, text: 'msg is StatusReport(_, _, _) and from in unrecorded' },
-  /* 47 */ { kind: 'when', file, line: 170, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 48 */ { kind: 'assign', file, line: 175, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
-  /* 49 */ { kind: 'assign', file, line: 181, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
-  /* 50 */ { kind: 'assert', file, line: 188, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
-  /* 51 */ { kind: 'if', file, line: 195, column: 8, text: 'not fences' },
-  /* 52 */ { kind: 'if', file, line: 196, column: 8, text: 'limits == {}' },
-  /* 53 */ { kind: 'assign', file, line: 196, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 54 */ { kind: 'assign', file, line: 200, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 55 */ { kind: 'assign', file, line: 201, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 56 */ { kind: 'assign', file, line: 204, column: 5, text: 'cutOff := cutOff - { node }', field: 'cutOff' },
-  /* 57 */ { kind: 'if', file, line: 206, column: 8, text: 'node in unrecorded' },
-  /* 58 */ { kind: 'assign', file, line: 209, column: 5, text: 'cutOff := cutOff - { node }', field: 'cutOff' },
-  /* 59 */ { kind: 'if', file, line: 210, column: 8, text: 'node in unrecorded' },
-  /* 60 */ { kind: 'assign', file, line: 215, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 61 */ { kind: 'when', file, line: 216, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 62 */ { kind: 'where', file, line: 219, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
-  /* 63 */ { kind: 'assign', file, line: 222, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 77, column: 5, text: 'presumedEnded := deactivated(presumedEnded, keys(presumedEnded), node)', field: 'presumedEnded' },
+  /* 1 */ { kind: 'assign', file, line: 78, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 2 */ { kind: 'assign', file, line: 79, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
+  /* 3 */ { kind: 'assign', file, line: 89, column: 5, text: 'presumedEnded := { r: nodes - placesOf(active, r) for r, nodes in before where not nodes subset placesOf(active, r) }', field: 'presumedEnded' },
+  /* 4 */ { kind: 'assign', file, line: 98, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 5 */ { kind: 'if', file, line: 160, column: 8, text: 'fencer in unrecorded' },
+  /* 6 */ { kind: 'assign', file, line: 160, column: 31, text: 'isolates := true', field: 'isolates' },
+  /* 7 */ { kind: 'if', file, line: 162, column: 8, text: '"off" in actions and not actions meets { "on", "reboot" }' },
+  /* 8 */ { kind: 'assign', file, line: 163, column: 7, text: 'cutOff[target] := unfences or reboots', field: 'cutOff' },
+  /* 9 */ { kind: 'assign', file, line: 167, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)', field: 'presumedEnded' },
+  /* 10 */ { kind: 'assign', file, line: 168, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 192, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 12 */ { kind: 'assign', file, line: 102, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 13 */ { kind: 'assign', file, line: 103, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 14 */ { kind: 'assign', file, line: 104, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
+  /* 15 */ { kind: 'assign', file, line: 105, column: 5, text: 'unfences := transition.work.options.unfencing', field: 'unfences' },
+  /* 16 */ { kind: 'assign', file, line: 106, column: 5, text: 'reboots := transition.work.options.fenceAction == "reboot"', field: 'reboots' },
+  /* 17 */ { kind: 'assign', file, line: 107, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 18 */ { kind: 'if', file, line: 108, column: 8, text: 'not fences' },
+  /* 19 */ { kind: 'assign', file, line: 109, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 20 */ { kind: 'when', file, line: 112, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
+  /* 21 */ { kind: 'assign', file, line: 117, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 22 */ { kind: 'assign', file, line: 118, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { started, primary }, node)', field: 'presumedEnded' },
+  /* 23 */ { kind: 'if', file, line: 119, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
+  /* 24 */ { kind: 'assign', file, line: 120, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 25 */ { kind: 'assign', file, line: 121, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
+  /* 26 */ { kind: 'if', file, line: 122, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
+  /* 27 */ { kind: 'assign', file, line: 123, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 28 */ { kind: 'when', file, line: 125, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 29 */ { kind: 'if', file, line: 127, column: 10, text: 'node in cutOff' },
+  /* 30 */ { kind: 'assign', file, line: 128, column: 9, text: 'startedCutOff[job.name] := (get(startedCutOff, job.name) ?? {}) + { node: cutOff[node] }', field: 'startedCutOff' },
+  /* 31 */ { kind: 'when', file, line: 130, column: 12, text: 'node not in cutOff', reason: 'the resource cannot reach what it shares' },
+  /* 32 */ { kind: 'assign', file, line: 131, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
+  /* 33 */ { kind: 'assert', file, line: 132, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
+  /* 34 */ { kind: 'if', file, line: 133, column: 10, text: 'size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded' },
+  /* 35 */ { kind: 'assign', file, line: 134, column: 9, text: 'unproven[job.name] := (get(unproven, job.name) ?? {}) + presumedEnded[role]', field: 'unproven' },
+  /* 36 */ { kind: 'if', file, line: 140, column: 8, text: 'action in { "off", "on" }' },
+  /* 37 */ { kind: 'assign', file, line: 140, column: 36, text: 'isolates := true', field: 'isolates' },
+  /* 38 */ { kind: 'when', file, line: 143, column: 10, text: 'done', reason: 'the node is as it was' },
+  /* 39 */ { kind: 'if', file, line: 144, column: 8, text: 'action == "on"' },
+  /* 40 */ { kind: 'assign', file, line: 144, column: 25, text: 'cutOff := cutOff - { target }', field: 'cutOff' },
+  /* 41 */ { kind: 'where', file, line: 149, column: 45, text: 'done' },
+  /* 42 */ { kind: 'where', file, line: 150, column: 36, text: 'done' },
+  /* 43 */ { kind: 'assign', file, line: 150, column: 44, text: 'cutOff := cutOff - { target }', field: 'cutOff' },
+  /* 44 */ { kind: 'where', file, line: 151, column: 37, text: 'from in unrecorded' },
+  /* 45 */ { kind: 'where', file, line: 152, column: 44, text: 'satellite in unrecorded' },
+  /* 46 */ { kind: 'where', file, line: 153, column: 15, text: 'msg is StatusReport(_, _, _) and from in unrecorded' },
+  /* 47 */ { kind: 'when', file, line: 171, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 48 */ { kind: 'assign', file, line: 176, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 49 */ { kind: 'assign', file, line: 182, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
+  /* 50 */ { kind: 'assert', file, line: 189, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 51 */ { kind: 'if', file, line: 196, column: 8, text: 'not fences' },
+  /* 52 */ { kind: 'if', file, line: 197, column: 8, text: 'limits == {}' },
+  /* 53 */ { kind: 'assign', file, line: 197, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 54 */ { kind: 'assign', file, line: 201, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 55 */ { kind: 'assign', file, line: 202, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 56 */ { kind: 'assign', file, line: 205, column: 5, text: 'cutOff := cutOff - { node }', field: 'cutOff' },
+  /* 57 */ { kind: 'if', file, line: 207, column: 8, text: 'node in unrecorded' },
+  /* 58 */ { kind: 'assign', file, line: 210, column: 5, text: 'cutOff := cutOff - { node }', field: 'cutOff' },
+  /* 59 */ { kind: 'if', file, line: 211, column: 8, text: 'node in unrecorded' },
+  /* 60 */ { kind: 'assign', file, line: 216, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 61 */ { kind: 'when', file, line: 217, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 62 */ { kind: 'where', file, line: 220, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
+  /* 63 */ { kind: 'assign', file, line: 223, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -674,10 +676,10 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
     { name: 'isolates', shape: { kind: 'bool' }, durable: false },
     { name: 'unfences', shape: { kind: 'bool' }, durable: false },
     { name: 'reboots', shape: { kind: 'bool' }, durable: false },
-    { name: 'cutOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'cutOff', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } }, durable: false },
     {
       name: 'startedCutOff',
-      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
       durable: false,
     },
     {
@@ -842,7 +844,7 @@ function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular
   x.assert(
     13,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '269:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '270:54')),
   )
 }
 
@@ -874,22 +876,22 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 264, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 265, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
-  /* 2 */ { kind: 'assign', file, line: 266, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 243, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 4 */ { kind: 'if', file, line: 246, column: 8, text: 'action == "off"' },
-  /* 5 */ { kind: 'assign', file, line: 246, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
-  /* 6 */ { kind: 'if', file, line: 247, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
-  /* 7 */ { kind: 'assign', file, line: 248, column: 7, text: 'targets := targets + { target }', field: 'targets' },
-  /* 8 */ { kind: 'if', file, line: 252, column: 8, text: 'done and target in targets and not isolates' },
-  /* 9 */ { kind: 'assign', file, line: 252, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 10 */ { kind: 'assign', file, line: 253, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 11 */ { kind: 'assign', file, line: 254, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
-  /* 12 */ { kind: 'assign', file, line: 261, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 13 */ { kind: 'assert', file, line: 269, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 14 */ { kind: 'assert', file, line: 272, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
-  /* 15 */ { kind: 'assert', file, line: 274, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 265, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
+  /* 2 */ { kind: 'assign', file, line: 267, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 244, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 4 */ { kind: 'if', file, line: 247, column: 8, text: 'action == "off"' },
+  /* 5 */ { kind: 'assign', file, line: 247, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
+  /* 6 */ { kind: 'if', file, line: 248, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
+  /* 7 */ { kind: 'assign', file, line: 249, column: 7, text: 'targets := targets + { target }', field: 'targets' },
+  /* 8 */ { kind: 'if', file, line: 253, column: 8, text: 'done and target in targets and not isolates' },
+  /* 9 */ { kind: 'assign', file, line: 253, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 10 */ { kind: 'assign', file, line: 254, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 11 */ { kind: 'assign', file, line: 255, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
+  /* 12 */ { kind: 'assign', file, line: 262, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 13 */ { kind: 'assert', file, line: 270, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 14 */ { kind: 'assert', file, line: 273, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
+  /* 15 */ { kind: 'assert', file, line: 275, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {

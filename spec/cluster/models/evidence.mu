@@ -64,9 +64,10 @@ monitor RecordedActivity {
     /// Whether the CIB has a device that provides unfencing, and whether its fencings are reboots.
     unfences: bool = false
     reboots: bool = true
-    /// The daemons that a fabric device has cut off from their storage. What they start does not count, and `muster conform` names it.
-    cutOff: set<Node> = {}
-    startedCutOff: map<text, set<Node>> = {}
+    /// The daemons that a device may have cut off from their storage, and whether that is certain: with `stonith-action=off`, a power
+    /// switch gets the same calls. What they start does not count, and `muster conform` names it.
+    cutOff: map<Node, bool> = {}
+    startedCutOff: map<text, map<Node, bool>> = {}
     /// What was active when its node's trace ended, and counts as ended only because unrecorded steps may have stopped or fenced it.
     presumedEnded: Activity = {}
     /// The starts that were within their limit only by that presumption, with the nodes concerned. `muster conform` names them.
@@ -124,7 +125,7 @@ monitor RecordedActivity {
       when job.task in { taskStart, taskPromote } and role in keys(most)
         else "the resource was only found active, or has no limit"
       if node in cutOff {
-        startedCutOff[job.name] := (get(startedCutOff, job.name) ?? {}) + { node }
+        startedCutOff[job.name] := (get(startedCutOff, job.name) ?? {}) + { node: cutOff[node] }
       }
       when node not in cutOff else "the resource cannot reach what it shares"
       begun := activated(begun, role, node)
@@ -158,8 +159,8 @@ monitor RecordedActivity {
     clear(target)
     if fencer in unrecorded { isolates := true }
     let actions = { c.action for c in calls }
-    if (unfences or reboots) and "off" in actions and not actions meets { "on", "reboot" } {
-      cutOff := cutOff + { target }
+    if "off" in actions and not actions meets { "on", "reboot" } {
+      cutOff[target] := unfences or reboots
     }
   }
   routine forget(node: Node, resource: text) {
