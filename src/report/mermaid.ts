@@ -12,7 +12,10 @@ export function mermaid(story: Story): string {
   lines.push(...undelivered(-1))
   for (const [i, step] of story.steps.entries()) {
     if (i === story.loop) lines.push('    loop forever')
-    lines.push(`    ${lineOf(step, names)}`, ...undelivered(i))
+    lines.push(`    ${lineOf(step, names)}`)
+    if (step.takes && step.kind === 'crashWithin')
+      lines.push(`    note over ${names[step.takes.to]}: ${text(step.text)}`)
+    lines.push(...undelivered(i))
   }
   if (story.loop !== undefined) lines.push('    end')
   if (story.property !== undefined)

@@ -8,6 +8,8 @@ export interface Story {
   readonly property?: string
   /** The text of that property, or a note about a trace. */
   readonly text?: string
+  /** What else the checker has found, as sentences. */
+  readonly remarks?: readonly string[]
   readonly nodes: readonly number[]
   /** The names of the nodes, if they have any. */
   readonly names?: readonly string[]
@@ -15,7 +17,7 @@ export interface Story {
   /** The index of the step at which the cycle of a liveness counterexample begins. */
   readonly loop?: number
   /** The messages of a counterexample that were sent, and neither received nor lost in a step. */
-  readonly undelivered?: readonly NonNullable<StoryStep['takes']>[]
+  readonly undelivered?: readonly Arrow[]
   /** The state of each node before the first step. */
   readonly start: readonly NodeSnapshot[]
 }
@@ -27,8 +29,8 @@ export interface StoryStep {
   readonly at?: number
   readonly text: string
   readonly changes: readonly string[]
-  /** The message that is received or lost. `sent` is the index of the step that sent it, or -1 if that precedes the story. */
-  readonly takes?: { readonly sent: number; readonly from: number; readonly to: number; readonly name: string }
+  /** The message that is received or lost. */
+  readonly takes?: Arrow
   /** The messages that the step sends, each with the index of its receiver. */
   readonly sends: readonly { readonly to: number; readonly name: string }[]
   /** The new states of the nodes that changed, with their indices. */
@@ -37,6 +39,18 @@ export interface StoryStep {
   readonly network: string
   /** The timestamp in milliseconds, in a recorded trace. */
   readonly time?: number
+  /** The number of its event in its node's trace. */
+  readonly event?: number
+  /** Why the checker has rejected it. */
+  readonly rejection?: string
+}
+
+/** A message between two indices of `nodes`. `sent` is the index of the step that sent it, or -1 if that precedes the story. */
+export interface Arrow {
+  readonly sent: number
+  readonly from: number
+  readonly to: number
+  readonly name: string
 }
 
 export interface NodeSnapshot {

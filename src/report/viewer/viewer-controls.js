@@ -35,14 +35,20 @@ function html(name, text, ...inside) {
 function panel() {
   const step = story.steps[chosen]
   const found = [html('h2', step ? `${chosen + 1}. ${step.text}` : 'Before the first step')]
+  if (step?.rejection) found.push(Object.assign(html('p', `Rejected: ${step.rejection}`), { className: 'rejection' }))
   // A simulated run counts from 0, and a real one from 1970.
   if (step?.time !== undefined)
-    found.push(html('p', `at ${step.time > 1e12 ? new Date(step.time).toJSON() : `${step.time} ms`}`))
+    found.push(
+      html(
+        'p',
+        `${step.event === undefined ? '' : `event ${step.event}, `}at ${step.time > 1e12 ? new Date(step.time).toJSON() : `${step.time} ms`}`,
+      ),
+    )
   if (step?.takes)
     found.push(
       html(
         'p',
-        `${step.kind === 'lose' ? 'lost' : 'taken'}: ${step.takes.name}${step.takes.sent >= 0 ? `, sent in step ${step.takes.sent + 1}` : ''}`,
+        `${step.kind === 'lose' ? 'lost' : 'taken'}: ${step.takes.name}${step.takes.sent >= 0 ? `, sent in step ${step.takes.sent + 1}` : ', sent before step 1'}`,
       ),
     )
   if (step?.network) found.push(html('p', `network: ${step.network}`))
@@ -116,6 +122,7 @@ function boxes(id, names, set, label) {
 by('title').textContent = story.title
 by('what').textContent =
   story.property === undefined ? (story.text ?? '') : `${story.property} is violated: ${story.text}`
+by('what').append(...(story.remarks ?? []).map(one => html('div', one)))
 boxes(
   'nodes',
   story.nodes.map((id, i) => [i, story.names?.[i] ?? String(id)]),
@@ -180,15 +187,28 @@ function theme() {
 document.documentElement.dataset.theme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'
 filter()
 by('what').classList.toggle('note', story.property === undefined)
-/** The page of a history embeds this one, and opens it on the step that a node took at a time. */
-window.showStep = (time, id) => {
-  const later = rows.filter(i => story.steps[i].time >= time - 0.001)
-  const own = later.find(i => story.nodes[story.steps[i].at] === id && story.steps[i].time <= time + 1)
-  choose(own ?? later[0] ?? rows.at(-1) ?? -1)
+/** The page of a history embeds this one, and opens it on an event of a node, or else on the step that the node took at a time. */
+window.showStep = ({ at, node, index }) => {
+  const own = rows.filter(i => story.nodes[story.steps[i].at] === node)
+  const distance = i => Math.abs(story.steps[i].time - at)
+  const isLater = i => story.steps[i].time >= at - 0.001
+  // Each start of a node numbers its events from 0.
+  const [exact] = own
+    .filter(i => story.steps[i].event === index && distance(i) < 1000)
+    .sort((a, b) => distance(a) - distance(b))
+  choose(
+    (index === undefined ? undefined : exact) ??
+      own.find(i => isLater(i) && distance(i) <= 1) ??
+      rows.find(isLater) ??
+      rows.at(-1) ??
+      -1,
+  )
   scroll.scrollTop = Math.max(0, (places.get(chosen) ?? 0) * rowHeight - scroll.clientHeight / 3)
   scroll.focus()
 }
-// A counterexample opens on its last step, where the property is violated.
-const opening = story.property === undefined ? 0 : story.steps.length
-choose(Number(/step=(\d+)/.exec(location.hash)?.[1] ?? opening) - 1)
+// A counterexample opens on its last step, where the property is violated, and a rejected trace on its step.
+const opening = story.property === undefined ? story.steps.findIndex(one => one.rejection) + 1 : story.steps.length
+const chooseLinked = () => choose(Number(/step=(\d+)/.exec(location.hash)?.[1] ?? opening) - 1)
+addEventListener('hashchange', chooseLinked)
+chooseLinked()
 scroll.focus()

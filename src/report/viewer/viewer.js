@@ -131,7 +131,9 @@ function draw() {
 function rowOf(place, top, width) {
   const i = rows[place]
   const step = story.steps[i]
-  const classes = ['row', i === chosen ? 'chosen' : '', matches(step) ? 'match' : ''].filter(Boolean).join(' ')
+  const classes = ['row', i === chosen ? 'chosen' : '', matches(step) ? 'match' : '', step.rejection ? 'rejected' : '']
+    .filter(Boolean)
+    .join(' ')
   const row = element('g', { class: classes, id: `step-${i}`, role: 'option', 'aria-selected': String(i === chosen) })
   row.append(element('rect', { x: 0, y: place * rowHeight - top, width, height: rowHeight }))
   const network = step.at === undefined || step.network !== ''
@@ -149,7 +151,8 @@ function rowOf(place, top, width) {
     element('text', { class: 'soft', x: gutter - 10, y: y(place) - top + 4, 'text-anchor': 'end' }, String(i + 1)),
   )
   const x = gutter + lanes().length * laneWidth + labelRoom
-  row.append(element('text', { x, y: y(place) - top + 4, class: step.kind }, fitted(step.text, width - x)))
+  const prefix = step.rejection ? '✕ rejected: ' : story.loop === i ? '↻ for ever: ' : ''
+  row.append(element('text', { x, y: y(place) - top + 4, class: step.kind }, fitted(prefix + step.text, width - x)))
   row.append(element('title', {}, step.text))
   row.addEventListener('click', () => choose(i, false))
   const found = [row]
