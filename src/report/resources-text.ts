@@ -1,5 +1,6 @@
 import { printable } from '../runtime/resources/agents/results.ts'
 import type { FencingEvent } from '../runtime/resources/fence-history.ts'
+import { remarksOn, roleTexts } from '../runtime/resources/state-text.ts'
 import type { FailedOperation, NodeStatus, ResourceStatus, ResourcesStatus } from '../runtime/resources/status.ts'
 
 const titles: Readonly<Record<NodeStatus['is'], string>> = {
@@ -94,36 +95,8 @@ function resourceLines({ resources, nodes }: ResourcesStatus): readonly string[]
 }
 
 function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
-  const { on, promoted = [], failedOn = [], doing } = one
-  // The resource may or may not still run on a node that has left.
-  const marked = (node: string): string => {
-    const state = nodes.find(({ name }) => name === node)?.is
-    return state === 'unclean' || state === 'offline' ? `${node} (${state.toUpperCase()})` : node
-  }
-  const role = (title: string, those: readonly string[]): readonly string[] =>
-    those.length === 0
-      ? []
-      : [`${title} ${those.length === 1 ? those.map(marked) : `[ ${those.map(marked).join(' ')} ]`}`]
-  const healthy = on.filter(node => !failedOn.includes(node))
-  const roles = [
-    ...role(
-      'Promoted',
-      healthy.filter(node => promoted.includes(node)),
-    ),
-    ...role(
-      one.promotable ? 'Unpromoted' : 'Started',
-      healthy.filter(node => !promoted.includes(node)),
-    ),
-    ...role('FAILED', failedOn),
-  ]
-  const marks = [
-    ...(one.removed ? ['removed'] : []),
-    ...(one.disabled ? ['disabled'] : []),
-    ...(one.maintenance ? ['maintenance'] : one.unmanaged ? ['unmanaged'] : []),
-    ...(one.blocked ? ['blocked'] : []),
-    ...doing,
-  ]
-  return `${roles.join(', ') || 'Stopped'}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
+  const marks = remarksOn(one)
+  return `${roleTexts(one, nodes).join(', ') || 'Stopped'}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
 }
 
 /** The placement of all resources on one line, for logging. */

@@ -4,11 +4,14 @@ import { masked } from '../../formats/cib/secrets.ts'
 import { verdictText } from '../../trace/rechecks.ts'
 import type { Status } from '../control/event-log.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
+import { absenceOf, notJoinedText, remarksOn, roleTexts } from '../resources/state-text.ts'
 import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status.ts'
 
 type Tone = 'good' | 'warning' | 'bad' | 'quiet'
 /** A cell is always rendered as text, never as HTML. */
 type Cell = string | { readonly text: string; readonly tone: Tone }
+
+type Shown = (text: string, tone: Tone) => Cell
 
 interface Table {
   readonly title: string
@@ -45,15 +48,30 @@ const verdictTones = { accepted: 'good', rejected: 'bad', undetermined: 'warning
 
 export function overviewOf(observed: Observed): Overview {
   const { status, nameOf, resources, fencings, events } = observed
+  const isUnknown = resources?.notes.includes(notJoinedText) === true
+  const isOutdated = isRingForming(status) || (resources?.waitsFor.length ?? 0) > 0
+  /** Only a state that is known to be current is green. */
+  const shown: Shown = (text, tone) =>
+    isUnknown ? toned('unknown', 'quiet') : toned(text, isOutdated && tone === 'good' ? 'quiet' : tone)
   const tables = [
-    resources ? table('Nodes', ['Node', 'State', 'Attributes'], resources.nodes.map(nodeRow)) : ringTable(observed),
-    table('Resources', ['Resource', 'In', 'Agent', 'State', 'Remarks'], resources?.resources.map(resourceRow)),
+    resources
+      ? table(
+          'Nodes',
+          ['Node', 'State', 'Attributes'],
+          resources.nodes.map(one => nodeRow(one, shown)),
+        )
+      : ringTable(observed, shown),
+    table(
+      'Resources',
+      ['Resource', 'State', 'In', 'Agent', 'Remarks'],
+      resources?.resources.map(one => resourceRow(one, resources.nodes, shown)),
+    ),
     table(
       'Tickets',
       ['Ticket', 'At this site'],
       Object.entries(resources?.tickets ?? {}).map(([name, is]) => [
         name,
-        toned(is, is === 'granted' ? 'good' : 'warning'),
+        shown(is, is === 'granted' ? 'good' : 'warning'),
       ]),
     ),
     table(
@@ -61,7 +79,7 @@ export function overviewOf(observed: Observed): Overview {
       ['Satellite', 'Parent'],
       Object.entries(status.satellites ?? {}).map(([id, parent]) => [
         id,
-        parent === null ? toned('none', 'bad') : toned(nameOf(parent), 'good'),
+        parent === null ? toned('none', 'bad') : shown(nameOf(parent), 'good'),
       ]),
     ),
     table('Fencing', ['Time (UTC)', 'Target', 'Action', 'By', 'Result'], fencings.map(fencingRow).reverse()),
@@ -83,25 +101,32 @@ export function overviewOf(observed: Observed): Overview {
   }
 }
 
+/** The quorum, the votes and the members are then those of a ring that has ended. */
+function isRingForming({ phase = 'Operational', synchronising }: Status): boolean {
+  return phase !== 'Operational' || synchronising !== undefined
+}
+
 function summaryOf({ status, resources }: Observed): Cell[] {
   const failed = resources?.resources.filter(one => one.failures.length > 0).length ?? 0
   const problems = status.problems?.length ?? 0
+  const isForming = isRingForming(status)
+  const quorum = status.quorate ? toned('Quorate', 'good') : toned('No quorum', 'bad')
   return [
     ...(problems > 0 ? [toned(counted(problems, 'problem'), 'bad')] : []),
-    status.quorate ? toned('Quorate', 'good') : toned('No quorum', 'bad'),
+    isForming && status.quorate ? toned('A new ring is forming', 'warning') : quorum,
     ...(failed > 0 ? [toned(`${counted(failed, 'resource')} with failures`, 'bad')] : []),
     ...(status.traces?.recordings.some(one => one.rejected) ? [toned('Trace rejected', 'bad')] : []),
     ...(resources && !resources.settled ? [toned('In transition', 'warning')] : []),
-    ...(status.totalVotes === undefined ? [] : [`${status.totalVotes} of ${status.expectedVotes} votes`]),
-    ...(status.ring === undefined ? [] : [`ring ${status.ring}`]),
+    ...(status.totalVotes === undefined || isForming ? [] : [`${status.totalVotes} of ${status.expectedVotes} votes`]),
+    ...(status.ring === undefined ? [] : [`${isForming ? 'last ring' : 'ring'} ${status.ring}`]),
     ...(resources ? [`CIB epoch ${resources.epoch}`] : []),
   ]
 }
 
-function ringTable({ status, nameOf, addresses }: Observed): Table {
+function ringTable({ status, nameOf, addresses }: Observed, shown: Shown): Table {
   const rows = [...new Set([...addresses.keys(), ...(status.members ?? [])])].map(id => [
     nameOf(id),
-    status.members?.includes(id) ? toned('member', 'good') : toned('absent', 'bad'),
+    status.members?.includes(id) ? shown('member', 'good') : toned('absent', 'bad'),
     addresses.get(id) ?? '',
   ])
   return table('Nodes', ['Node', 'State', 'Address'], rows)
@@ -117,28 +142,24 @@ const nodeTones: Readonly<Record<NodeStatus['is'], Tone>> = {
   unclean: 'bad',
 }
 
-function nodeRow({ name, is, attributes }: NodeStatus): Cell[] {
+function nodeRow({ name, is, attributes }: NodeStatus, shown: Shown): Cell[] {
   const pairs = Object.entries(attributes).map(([key, value]) => `${key}=${value}`)
-  return [name, toned(is, nodeTones[is]), pairs.join('\n')]
+  return [name, shown(is, nodeTones[is]), pairs.join('\n')]
 }
 
-function resourceRow(resource: ResourceStatus): Cell[] {
-  const { name, clone, group, agent, doing, failures, failedOperations = [], constraints = [] } = resource
-  const flag = (['removed', 'maintenance', 'unmanaged', 'disabled'] as const).find(one => resource[one])
+function resourceRow(resource: ResourceStatus, nodes: readonly NodeStatus[], shown: Shown): Cell[] {
+  const { name, clone, group, agent, failures, failedOperations = [], constraints = [] } = resource
   const reasons = failedOperations.flatMap(one => (one.reason ? [`${one.node}: ${masked(one.reason)}`] : []))
-  const remarks = [...(flag ? [flag] : []), ...doing, ...failures, ...reasons, ...constraints]
-  return [name, [clone, group].filter(Boolean).join(' / '), agent, stateOf(resource), remarks.join('\n')]
+  const remarks = [...remarksOn(resource), ...failures, ...reasons, ...constraints]
+  const state = shown(roleTexts(resource, nodes).join('\n') || 'Stopped', toneOf(resource, nodes))
+  return [name, state, [clone, group].filter(Boolean).join(' / '), agent, remarks.join('\n')]
 }
 
-function stateOf({ on, promoted = [], failedOn = [], promotable, disabled }: ResourceStatus): Cell {
-  if (on.length === 0) return toned('Stopped', disabled ? 'quiet' : 'bad')
-  const roleOn = (node: string): string =>
-    failedOn.includes(node) ? 'FAILED' : promoted.includes(node) ? 'Promoted' : promotable ? 'Unpromoted' : 'Started'
-  const lines = ['FAILED', 'Promoted', 'Unpromoted', 'Started'].flatMap(role => {
-    const nodes = on.filter(node => roleOn(node) === role)
-    return nodes.length > 0 ? [`${role} ${nodes.join(' ')}`] : []
-  })
-  return toned(lines.join('\n'), failedOn.length > 0 ? 'bad' : promotable && promoted.length === 0 ? 'warning' : 'good')
+function toneOf(resource: ResourceStatus, nodes: readonly NodeStatus[]): Tone {
+  const { on, promoted = [], failedOn = [], promotable, disabled, blocked } = resource
+  if (on.length === 0) return disabled ? 'quiet' : 'bad'
+  if (blocked || failedOn.length > 0 || on.some(node => absenceOf(node, nodes))) return 'bad'
+  return promotable && promoted.length === 0 ? 'warning' : 'good'
 }
 
 function fencingRow({ at, target, action, executor, status, via }: FencingEvent): Cell[] {

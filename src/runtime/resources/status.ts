@@ -39,6 +39,7 @@ import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
 import { safeguardNotes } from './safeguards.ts'
 import { lockNotes } from './shutdown-locks.ts'
+import { notJoinedText } from './state-text.ts'
 import { inStandbyOnFail, type ResourceStatus, resourceStatuses, shownCluster } from './status-resources.ts'
 import { diskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
@@ -195,7 +196,7 @@ function statusOf(node: Node, state: NodeState, controller: ControllerState): Sh
       ...watchdogNotes(node, state),
       ...satelliteNotes(node, state, replica.cluster),
       ...(phase === 'Waiting' && (versions.length > 0 || nodes.every(one => one.peer === null))
-        ? ['This node has not joined the cluster yet: the states above are unknown, and it does no fencing']
+        ? [notJoinedText]
         : notesOn(
             cib,
             hosts.filter(one => !joining.includes(one.name) && !fenced.includes(one.name)),
