@@ -21,7 +21,7 @@ import { fieldsOf, layoutIn, type MachineFields, type StackLayout } from './layo
 import { modelFor } from './model-choice.ts'
 import type { PropertyChecker, Violation } from './property-checker.ts'
 import { actorPrefix, readsOf, restrictToActor } from './reads.ts'
-import { type Fields, failedAssertion } from './violations.ts'
+import { type Fields, failedAssertion, meaningOf, type Scene } from './violations.ts'
 import { secondPrimaryBy, unknownRoles } from './warnings.ts'
 
 interface CheckerOptions {
@@ -289,8 +289,10 @@ class Properties {
         const step = machine.step(context, monitor.state, { kind: 'signal', signal: this.#comparable(signal), at })
         monitor.state = step.state
         for (const effect of step.effects)
-          if (effect.kind === 'failed')
-            return failedAssertion(machine, effect.property, machine.sites[effect.site], signal, at, step.state)
+          if (effect.kind === 'failed') {
+            const failed = failedAssertion(machine, effect.property, machine.sites[effect.site], signal, at, step.state)
+            return this.#worded(failed, { at, signal, monitor: step.state })
+          }
       } catch (error) {
         if (!(error instanceof Breach)) throw error
         return { property: machine.name, why: error.message, broken: true }
@@ -317,12 +319,23 @@ class Properties {
     try {
       if (conditions.every(holds => holds() === true)) return undefined
       if (!this.#scope?.excuses(property.name, this.#situation()))
-        return { property: property.name, why: property.text, site }
+        return this.#worded({ property: property.name, why: property.text, site }, { at: this.#actor })
     } catch (error) {
       if (!(error instanceof Breach)) throw error
       return { property: property.name, why: error.message, site, broken: true }
     }
     return undefined
+  }
+
+  /** Only Muster's own guarantees have words. */
+  #worded(violation: Violation, scene: Omit<Scene, 'nodes'>): Violation {
+    const nodes = new Map(
+      this.#alive.map(node => [
+        node,
+        (machine: string) => this.#states.get(node)?.[this.#layouts.get(node)?.of.get(machine) ?? -1],
+      ]),
+    )
+    return { ...violation, why: (this.#scope && meaningOf(violation.property, { ...scene, nodes })) ?? violation.why }
   }
 
   #situation(): Situation {
