@@ -54,7 +54,7 @@ const mayImport: Record<string, readonly string[]> = {
   client: ['formats', 'os'],
   policy: ['core', 'formats', 'gen'],
   diagnose: ['core', 'explore', 'formats', 'gen', 'policy', 'advise', 'runtime/ring', 'report', 'history'],
-  history: ['core', 'gen', 'trace', 'runtime/resources'],
+  history: ['core', 'gen', 'trace', 'runtime/ring', 'runtime/resources'],
   report: [...language, 'explore', 'trace', 'history', ...running, ...services, 'simulate'],
   'runtime/host': ['core', 'trace', 'os'],
   'runtime/ring': ring,

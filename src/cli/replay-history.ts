@@ -12,7 +12,7 @@ import { type Account, accountOf } from '../history/incidents.ts'
 import { exactly } from '../history/moments.ts'
 import { Observer } from '../history/observer.ts'
 import type { Step } from '../history/step.ts'
-import { clocksAgree, type Reading, Timebase } from '../history/timebase.ts'
+import { clocksAgree, type Reading, Timebase, withinReadings } from '../history/timebase.ts'
 import type { Event, Header } from '../trace/format.ts'
 import type { Instant } from '../trace/instants.ts'
 import type { Window } from '../trace/segments.ts'
@@ -125,7 +125,16 @@ async function replay<F extends Follower>(
       current.delete(name)
       if (part) clocks.add(part.clocks)
       readings.push(...[...(part?.readings.values() ?? [])].flat())
-      const entries = entriesOf(judgement, observer, timebase)
+      // A verdict on several recordings rejects a step of one of them.
+      const joint = verdicts.filter(one => resumed === 0 && !recordings.some(it => it.name === one.recording))
+      const entries = [
+        ...entriesOf(judgement, observer, timebase),
+        ...joint.flatMap(one =>
+          one.judgement === 'rejected' && files.map(named).includes(one.rejection.file)
+            ? entriesOf(one, observer, timebase)
+            : [],
+        ),
+      ]
       const recorded = observer.recorded()
       parts.push({ ...recorded, entries: [...recorded.entries, ...entries] })
       if (follower) followers.set(name, [...(followers.get(name) ?? []), follower])
@@ -139,9 +148,9 @@ async function replay<F extends Follower>(
       })
     }
   }
-  const needed =
-    timebase ?? (clocksAgree(readings, clocks.links()) ? undefined : new Timebase(readings, clocks.links()))
-  return { history: new History(parts, timebase?.skews()), verdicts, followers, timebase: needed }
+  const links = withinReadings(clocks.links(), readings)
+  const needed = timebase ?? (clocksAgree(readings, links) ? undefined : new Timebase(readings, links))
+  return { history: new History(parts, timebase?.errors()), verdicts, followers, timebase: needed }
 }
 
 function readClock({ observer, clocks, readings }: Part<unknown>, { node, time, stretch, sent }: ReplayedEvent): void {

@@ -31,9 +31,11 @@ function plain(history: History, entry: Entry): Clause {
 }
 
 function failuresOf(history: History, incident: Incident): Clause[] {
-  const others = (['halt', 'state-lost', 'second-primary'] as const).flatMap((kind): Entry[] =>
-    faultsIn(incident, kind),
-  )
+  const others: Entry[] = [
+    ...(['halt', 'state-lost', 'second-primary'] as const).flatMap((kind): Entry[] => faultsIn(incident, kind)),
+    // The later ones are found after the replay has resumed, and follow from the first.
+    ...faultsIn(incident, 'rejection').slice(0, 1),
+  ]
   const isSecond = ({ node, resource, code }: Entry<'action'>): boolean =>
     code === codes.promoted &&
     faultsIn(incident, 'second-primary').some(one => one.by === node && one.resource === resource)
@@ -91,7 +93,7 @@ function ticketsOf(history: History, incident: Incident): Clause[] {
         entry,
         moment: momentOf(history, entry),
         isReaction: true,
-        text: `${site(entry)} took ${gone.size > 1 ? `ticket ${entry.ticket}` : 'it'} over`,
+        text: `${site(entry)} took ticket ${entry.ticket} over`,
       }),
     )
   return [...causes, ...lost, ...ended, ...taken]

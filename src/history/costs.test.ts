@@ -3,7 +3,19 @@ import { costsOf, recoveryOf } from './costs.ts'
 
 test('a resource with two outages in one incident is named once in each sentence', () => {
   const history = { nameOf: key => key }
-  const outage = (from, until, left, reached) => ({ name: 'db', services: [{}], from, until, left, reached })
+  const outage = (from, until, left, reached) => ({
+    name: 'db',
+    services: [{}],
+    from,
+    until,
+    left,
+    reached,
+    began: { from },
+    ended: { until },
+    certain: [],
+    checked: from,
+    clock: { pace: 1, errorMs: 0 },
+  })
   const incident = { outages: [outage(0, 1700, 'elm', 'oak'), outage(3000, 3500, 'oak', 'ash')] }
   expect(recoveryOf(history, incident)).toEqual(['db last started on ash'])
   expect(costsOf({ history }, incident)).toEqual(['db was down for at most 1.7 s at a time'])

@@ -5,10 +5,10 @@ import { toleranceMs } from './coverage.ts'
 import type { Key, Period } from './entries.ts'
 import type { History } from './history.ts'
 import type { Account, Incident } from './incidents.ts'
-import type { Outage } from './outages.ts'
+import { lengthOf, type Outage } from './outages.ts'
 import { overlapping, union, within, without } from './periods.ts'
 import { type Service, servingOf } from './services.ts'
-import { downText, lengthText } from './words.ts'
+import { downText, lengthText, unnoticedText } from './words.ts'
 
 const mostOutages = 2
 
@@ -36,12 +36,17 @@ export function costsOf(account: Account, incident: Incident): string[] {
   if (longest.length <= mostOutages && !isRepeated) return longest.map(one => costText(account.history, one))
   const [over, lasting] = [longest.filter(one => one.reached), longest.filter(one => !one.reached)]
   const [unknown, down] = [lasting.filter(one => one.mayBeShorter), lasting.filter(one => !one.mayBeShorter)]
-  const bound = ({ from, until }: Outage): string =>
-    over.some(one => one.mayBeLonger) ? 'an unknown time' : `at most ${lengthText(until - from)}`
+  const most = Math.max(...over.map(one => lengthOf(one).most))
+  const [worst] = over.toSorted((a, b) => lengthOf(b).unnoticed - lengthOf(a).unnoticed)
+  const bound = most === Infinity ? 'an unknown time' : `at most ${lengthText(most)}`
   const verb = over.every(one => one.name === over[0]?.name) ? 'was' : 'were'
   const each = over.length > 1 ? ' at a time' : ''
   return [
-    ...over.slice(0, 1).map(one => `${namesOf(over)} ${verb} down for ${bound(one)}${each}`),
+    ...(worst
+      ? [
+          `${namesOf(over)} ${verb} down for ${bound}${each}${unnoticedText({ most, unnoticed: lengthOf(worst).unnoticed }, over.length > 1 ? 'one' : 'it')}`,
+        ]
+      : []),
     ...(down.length > 0 ? [`${namesOf(down)} had not started again when the traces end`] : []),
     ...(unknown.length > 0 ? [`the traces do not show where ${namesOf(unknown)} ran afterwards`] : []),
   ]
@@ -85,9 +90,9 @@ function costText({ nameOf }: History, outage: Outage): string {
   const name = namesOf([outage])
   const state = services.every(one => one.role === 'promoted') ? 'had no promoted instance' : 'was down'
   if (!reached && !outage.mayBeShorter && outage.isSilent)
-    return `${name} had not started again when the traces end, ${lengthText(outage.until - outage.from)} after ${nameOf(left)} fell silent`
+    return `${name} had not started again when the traces end, ${lengthText(outage.until - outage.from)} after ${nameOf(left)} ${outage.cut ? 'was cut off' : 'fell silent'}`
   if (reached || !outage.mayBeShorter)
-    return `${name} ${state} for ${downText(outage)}${reached ? '' : ', until the traces end'}`
+    return `${name} ${state} for ${downText(outage)}${reached ? unnoticedText(lengthOf(outage)) : ', until the traces end'}`
   const last = outage.isOrderly ? `was ${state === 'was down' ? 'stopped' : 'demoted'}` : 'was last seen'
   return `${name} ${last} on ${nameOf(left)}, and the traces do not show where it ran afterwards`
 }

@@ -65,14 +65,16 @@ test.each([
   [['truncated'], 'the trace of node-2 ends at 00:00:24'],
 ])('the outage of a node without a whole trace has an upper bound, in %s', async (stores, lack) => {
   const account = await accountOf(stores)
-  expect(sentencesOf(account)[0]).toMatch(/was down for at most \d\.\d s\.$/)
+  expect(sentencesOf(account)[0]).toMatch(/was down for at most \d\.\d s \([^)]* if it had failed unnoticed\)\.$/)
   expect(textOf(account)).not.toMatch(/power loss/)
   expect(textOf(account)).toContain(`Do:    Add the missing traces if they exist: ${lack}.`)
 })
 
 test('whole traces name the end of a trace, and give a bound because a resource may outlive its daemon', async () => {
   const text = textOf(await accountOf(['crash']))
-  expect(text).toMatch(/was down for at most \d\.\d s\. .*The trace of node-2 ends without a stop/s)
+  expect(text).toMatch(
+    /was down for at most \d\.\d s \(up to 3\d\.\d s if it had failed unnoticed\)\. .*The trace of node-2 ends without a stop/s,
+  )
   expect(text).not.toMatch(/at least|missing/)
 })
 
@@ -89,7 +91,7 @@ test('a minority does not know what became of the resources of the others', asyn
 test('the first screen names a missing trace, although nothing has failed', async () => {
   const replay = await replayed([at('idle/1'), at('idle/3')])
   expect(textOf(replay.account)).toMatch(/^What: {2}No incident .* in these records, but there is no trace of node-2\./)
-  expect(await pageOf('', replay)).toMatch(/<p id="verdict">.* But there is no trace of node-2\.<\/p>/)
+  expect(pageOf('', replay)).toMatch(/<p id="verdict">.* But there is no trace of node-2\.<\/p>/)
   expect((await accountOf(['idle'])).lacks).toEqual([])
   expect((await accountOf(['short'])).incidents).toEqual([])
 })
@@ -98,5 +100,5 @@ test('the move of a fence device is no outage and no recovery', async () => {
   const replay = await replayed([at('spare')])
   expect(tracksOf(replay.account).incidents.map(one => one.severity)).toEqual(['fault'])
   expect(textOf(replay.account)).not.toMatch(/(?<!fence device )power was started|Over:.*power/)
-  expect(await pageOf('', replay)).toMatch(/What:<\/b>.*No resource was down.*Why:<\/b>.*Over:<\/b>/)
+  expect(pageOf('', replay)).toMatch(/What:<\/b>.*No resource was down.*Why:<\/b>.*Over:<\/b>/)
 })

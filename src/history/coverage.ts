@@ -91,6 +91,19 @@ export function hasLeftCleanly(history: History, { node, since, at }: Entry<'los
   return asked && within(history.all('fencing', node), since, at + fencingMs).length === 0
 }
 
+/** Whether the trace of a lost node ends when its ring last heard it, as after a power loss, a crash or a kill. */
+export function hasFailed(history: History, { node, since, at }: Entry<'lost'>): boolean {
+  const life = latestAt(history.all('traced', node), since)
+  return life !== undefined && life.until < at && Math.abs(life.until - since) <= toleranceMs
+}
+
+/** Whether the ring that the recorder formed next has decided that it had quorum. */
+export function hasQuorumAfter(history: History, { by, at }: Entry): boolean {
+  const life = latestAt(history.all('traced', by), at)
+  const decided = within(history.all('ring', by), at, life?.until ?? at).find(one => one.decided !== undefined)?.decided
+  return latestAt(history.all('quorum', by), decided ?? at)?.quorate === true
+}
+
 /** A partition with quorum learns of every start. While no trace shows one, the absent nodes may have formed it. */
 export function blindSpotsOf(history: History, ring: string): BlindSpot[] {
   const nodes = history.machines.filter(one => one.recording === ring && one.kind === 'node').map(one => one.key)

@@ -39,8 +39,8 @@ interface Bodies {
   traced: { until: number; readonly isStart: boolean; isStopped: boolean }
   /** The recorder's ring had the node as a member or satellite, and heard it. */
   contact: { readonly node: Key; until: number }
-  /** `isFound`: the trace begins in this state. */
-  ring: { readonly id: string; readonly members: readonly Key[]; readonly isFound?: true }
+  /** `isFound`: the trace begins in this state. Until the ring has `decided` on its quorum, the last `quorum` is that of an earlier ring. */
+  ring: { readonly id: string; readonly members: readonly Key[]; readonly isFound?: true; decided?: number }
   quorum: { readonly quorate: boolean; readonly isFound?: true }
   /** The recorder has left its ring, to form a new one. */
   gathering: { readonly isTokenLost: boolean; readonly isFound?: true }
@@ -56,6 +56,8 @@ interface Bodies {
     readonly cause: 'action' | 'found' | 'fenced'
     /** The role has changed unseen, at some time after this. */
     readonly since?: number | undefined
+    /** When an agent's result has shown the role, until the next one. */
+    readonly checks?: number[]
   }
   /** A monitor is listed only if it fails. */
   action: {
@@ -121,6 +123,7 @@ interface Bodies {
   stall: { readonly until: number }
   'slow-save': { readonly until: number }
   gap: { readonly until: number; readonly why: string }
+  /** These two are the step at which the checker has rejected the recording. */
   halt: { readonly why: string }
   rejection: { readonly why: string }
 }

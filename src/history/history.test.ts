@@ -61,7 +61,7 @@ test.each([
   const account = await accountOf(stores, options)
   expect(sentencesOf(account)).toEqual([
     expect.stringMatching(
-      /^At 00:10:(18|19|20) node-2 fell silent.*\. node-\d fenced node-2, and web moved from node-2 to node-\d\. web was down for at most \d\.\d s\.$/,
+      /^At 00:10:(18|19|20) node-2 fell silent.*\. node-\d fenced node-2, and web moved from node-2 to node-\d\. web was down for at most \d\.\d s \([^)]* if it had failed unnoticed\)\.$/,
     ),
   ])
   const [{ from, until, phases }] = account.outages

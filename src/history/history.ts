@@ -1,7 +1,7 @@
 import { groupedBy, listed } from '../core/lists.ts'
 import type { Entry, Key, Kind, Machine, Period, Recorded, Resource } from './entries.ts'
 import { latestAt, union, within, without } from './periods.ts'
-import type { Skew } from './timebase.ts'
+import type { ClockErrors } from './timebase.ts'
 
 /** A member writes its grant to the CIB of its site within this time. */
 const grantMs = 5000
@@ -13,8 +13,7 @@ export class History implements Period {
   readonly machines: readonly Machine[]
   readonly resources: readonly Resource[]
   readonly notes: readonly string[]
-  /** The errors of the machines' system clocks. It is empty if they agree. */
-  readonly skews: readonly Skew[]
+  readonly clocks: ClockErrors
   readonly from: number
   readonly until: number
   /** The names of the recordings that are rings. */
@@ -26,8 +25,8 @@ export class History implements Period {
   /** The ring of each ticket member whose grants a ring shows. */
   readonly #ringOf = new Map<Key, string>()
 
-  constructor(parts: readonly Recorded[], skews: readonly Skew[] = []) {
-    this.skews = skews
+  constructor(parts: readonly Recorded[], clocks: ClockErrors = { skews: [], pace: 1, seams: [] }) {
+    this.clocks = clocks
     // The replay of a recording resumes after a halt, and may then know fewer names.
     const machines = parts.flatMap(one => one.machines).sort((a, b) => Number(isNamed(a)) - Number(isNamed(b)))
     this.#byKey = new Map(machines.map(one => [one.key, one]))

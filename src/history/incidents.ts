@@ -8,7 +8,7 @@ import { latestAt, overlapping, within } from './periods.ts'
 import { type Service, servicesOf } from './services.ts'
 
 /** These entries are faults whatever else has happened. */
-const faultKinds = ['fencing', 'stall', 'slow-save', 'halt', 'state-lost', 'second-primary'] as const
+const faultKinds = ['fencing', 'stall', 'slow-save', 'halt', 'state-lost', 'second-primary', 'rejection'] as const
 
 /** A `traced` entry is a fault if the daemon has started again without a stop, and no other node has noticed. */
 export type Fault = Entry<
@@ -92,9 +92,21 @@ function isShutDown(history: History, { left }: Outage): boolean {
   })
 }
 
-/** The latest incident in which something failed or was down. A mere stall or slow save counts only if there is no other. */
+/**
+ * The incident with the first rejected step, or else the latest in which something failed or was down. A mere stall or slow save counts
+ * only if there is no other.
+ */
 export function latestOf({ incidents }: Account): Incident | undefined {
-  return incidents.findLast(isGrave) ?? incidents.findLast(one => one.outages.length > 0) ?? incidents.at(-1)
+  return (
+    incidents.find(isRejected) ??
+    incidents.findLast(isGrave) ??
+    incidents.findLast(one => one.outages.length > 0) ??
+    incidents.at(-1)
+  )
+}
+
+export function isRejected({ faults }: Incident): boolean {
+  return faults.some(({ kind }) => kind === 'rejection' || kind === 'halt')
 }
 
 export function isGrave({ faults, outages }: Incident): boolean {

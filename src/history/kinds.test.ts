@@ -24,7 +24,7 @@ test('the history goes on after a halt, and shows the failover that follows it',
   expect(verdicts.map(one => one.judgement)).toEqual(['rejected'])
   expect(sentencesOf(account)).toEqual([
     expect.stringMatching(
-      /node-2 halted \(no such slot\)\. node-\d fenced node-2, and web moved from node-2 to node-\d\. web was down for at most \d\.\d s\.$/,
+      /node-2 halted \(no such slot\)\. node-\d fenced node-2, and web moved from node-2 to node-\d\. web was down for at most \d\.\d s \([^)]* if it had failed unnoticed\)\.$/,
     ),
   ])
 })
@@ -63,6 +63,6 @@ test('a manual ticket is owned until its revoke, which is no fault', async () =>
 test('a manual ticket does not expire when its owner falls silent', async () => {
   const run = await simulated('forced', { ...manual, acts: [grant(5000, 1), { ...crash, node: 1 }, grant(40_000, 2)] })
   expect(sentencesOf((await replayed([run])).account)).toEqual([
-    'Between 00:00:29 and 00:00:40 the ticket member member 1 fell silent. Site member 1 still had the manual ticket shop, and site member 2 took it over.',
+    'Between 00:00:29 and 00:00:40 the ticket member member 1 fell silent. Site member 1 still had the manual ticket shop, and site member 2 took ticket shop over.',
   ])
 })

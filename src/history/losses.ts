@@ -1,7 +1,7 @@
 /* Words the loss of nodes: who fell silent, who was cut off, and who lost quorum by it. */
 import { groupedBy, listed } from '../core/lists.ts'
 import type { Clause } from './clause.ts'
-import { isEndRecorded, toleranceMs, wasNeverHeard } from './coverage.ts'
+import { hasFailed, hasQuorumAfter, isEndRecorded, wasNeverHeard } from './coverage.ts'
 import type { Entry, Key } from './entries.ts'
 import type { History } from './history.ts'
 import { decisionToFence, faultsIn, type Incident } from './incidents.ts'
@@ -30,10 +30,10 @@ export function lossesOf(history: History, incident: Incident): Clause[] {
     const others = isRing ? listed(ringAfter(history, first).map(nameOf), 4) : 'the ring'
     return `${names} ${some.length > 1 ? 'were' : 'was'} cut off from ${others}`
   }
-  const silentText = (names: string, some: readonly Loss[], { by, at }: Loss): string => {
+  const silentText = (names: string, some: readonly Loss[], first: Loss): string => {
     // A side that loses quorum cannot tell whether the others have failed, unless their own traces end.
-    if (!hasQuorum(history, by, at) && some.every(one => history.all('traced', one.node).length === 0))
-      return `${nameOf(by)} lost contact with ${names} and had no quorum`
+    if (!hasQuorumAfter(history, first) && some.every(one => history.all('traced', one.node).length === 0))
+      return `${nameOf(first.by)} lost contact with ${names} and had no quorum`
     if (some.every(({ node, since }) => wasNeverHeard(history, node, since)))
       return `${names} had already fallen silent`
     return `${names} fell silent${some.every(one => hasFailed(history, one)) ? asInCrash : ''}`
@@ -65,9 +65,7 @@ const asInCrash = ' (as in a power loss or crash)'
 function victimsOf(history: History, incident: Incident): Loss[] {
   const fenced = fencedIn(incident)
   const rank = (one: Loss): number =>
-    1e6 * Number(!fenced.has(one.by)) +
-    1e3 * Number(hasQuorum(history, one.by, one.at)) +
-    ringAfter(history, one).length
+    1e6 * Number(!fenced.has(one.by)) + 1e3 * Number(hasQuorumAfter(history, one)) + ringAfter(history, one).length
   const victims = new Map<Key, Loss>()
   const witnesses = new Set<Key>()
   for (const one of faultsIn(incident, 'lost').sort((a, b) => rank(b) - rank(a))) {
@@ -108,20 +106,10 @@ function unseenLossesOf(history: History, incident: Incident, victims: ReadonlyS
   return [...restarts, ...ends]
 }
 
-/** Whether the trace of a lost node ends when its ring last heard it, as after a power loss, a crash or a kill. */
-export function hasFailed(history: History, { node, since, at }: Loss): boolean {
-  const life = latestAt(history.all('traced', node), since)
-  return life !== undefined && life.until < at && Math.abs(life.until - since) <= toleranceMs
-}
-
 function fencedIn(incident: Incident): Set<Key> {
   return new Set(faultsIn(incident, 'fencing').flatMap(one => (one.isDone ? one.node : [])))
 }
 
 function ringAfter(history: History, { by, at }: Entry): readonly Key[] {
   return within(history.all('ring', by), at, history.until)[0]?.members ?? [by]
-}
-
-function hasQuorum(history: History, key: Key, at: number): boolean {
-  return latestAt(history.all('quorum', key), at + 2000)?.quorate === true
 }

@@ -1,13 +1,13 @@
 /* The one source of the time of each event. The page, the text and the JSON all take it from here. */
 import type { Entry, Period } from './entries.ts'
 import type { History } from './history.ts'
-import { overlapping } from './periods.ts'
+import { overlapping, within } from './periods.ts'
 
 /** An event has happened at some time in this period, including its ends. */
 export type Moment = Period
 
 /** A ring passes its token to every member within this time, even while it is idle. */
-const rotationMs = 1000
+export const rotationMs = 1000
 
 /** When the event of an entry happened. For a period, such as an action, that is its result. */
 export function momentOf(history: History, entry: Entry): Moment {
@@ -26,7 +26,9 @@ function recordedMomentOf(history: History, entry: Entry): Moment {
     case 'lost': {
       const { node, since, at } = entry
       const [silence] = overlapping(history.absencesOf(node), { from: since - 1, until: since + rotationMs })
-      if (silence && silence.until >= at) return exactly(Math.max(since, silence.from))
+      // A node that has noticed the loss itself was cut off before it fell silent.
+      const hasNoticed = silence && within(history.all('gathering', node), since + 1, silence.from).length > 0
+      if (silence && !hasNoticed && silence.until >= at) return exactly(Math.max(since, silence.from))
       return { from: since, until: history.machine(node).kind === 'node' ? Math.min(at, since + rotationMs) : at }
     }
     default:

@@ -4,7 +4,7 @@ import { outageText } from './costs.ts'
 import { History } from './history.ts'
 import { accountOf } from './incidents.ts'
 import { summaryOf } from './summary.ts'
-import { lacksText } from './words.ts'
+import { lacksText, phasesText } from './words.ts'
 
 /** The recording of a ring whose nodes all have traces from 0 to 60 s, unless `untraced` names them. */
 function ring(recording, names, entries, { untraced = [], needsTicket = false } = {}) {
@@ -28,6 +28,7 @@ const role = (node, at, role) => ({
   instance: null,
   role,
   cause: 'action',
+  checks: Array.from({ length: 120 }, (_, i) => at + 500 * i),
 })
 const action = (node, at, until, task) => [
   {
@@ -194,4 +195,42 @@ test('traces that begin after a node has failed do not date its failure', () => 
   expect(summaryOf(account, account.incidents[0]).headline).toBe(
     'At 00:00:00 a had already fallen silent. b fenced a, and db moved from a to b. db was down for an unknown time.',
   )
+})
+
+test('a resource may have failed unnoticed since its last check', () => {
+  const entries = [...stopped, ...action('b', 31_100, 32_000, 'start')].map(one =>
+    one.role === 'started' ? { ...one, checks: [one.at, one.at + 20_000] } : one,
+  )
+  expect(told(ring('node', ['a', 'b'], entries))).toEqual([
+    'db was down for at most 2.0 s (up to 11.0 s if it had failed unnoticed), and moved from a to b',
+  ])
+})
+
+/** At 29.9 s, `a` finds itself alone and without quorum. It last heard the others at 10 s. */
+const alone = [
+  ...['b', 'c'].map(node => ({ kind: 'lost', by: 'a', node, at: 29_900, since: 10_000 })),
+  { kind: 'ring', by: 'a', at: 29_900, id: '1.9', members: ['a'], decided: 29_900 },
+  { kind: 'quorum', by: 'a', at: 29_900, quorate: false },
+]
+
+test('an outage begins with the cut, of which the time until the new ring is detection', () => {
+  const part = ring('node', ['a', 'b', 'c'], [...stopped, ...alone, ...action('b', 33_000, 34_000, 'start')])
+  const [outage] = accountOf(new History([part])).outages
+  expect(told(part)).toEqual(['db was down for at most 24.0 s, and moved from a to b'])
+  expect(phasesText(outage)).toBe('detection 19.9 s, stop 1.1 s, start 3.0 s')
+})
+
+test('a node whose peers have failed is not cut off, and serves until its stop', () => {
+  const part = ring('node', ['a', 'b', 'c'], [...stopped, ...alone, ...action('a', 50_000, 51_000, 'start')])
+  const entries = part.entries.map(one => (one.kind === 'traced' && one.by !== 'a' ? { ...one, until: 10_000 } : one))
+  expect(told({ ...part, entries })).toEqual(['db was down for between 19.0 s and 21.0 s, and restarted on a'])
+})
+
+test('the outage of a site that has lost contact with the other ticket members begins with that loss', () => {
+  const part = members(['A', 'B'], [ofFirst, ofSecond])
+  const unheard = { members: ['B'], since: 20_000, asked: 21_000 }
+  const entries = part.entries.map(one =>
+    one.by === 'A' && one.kind === 'lease' ? { ...one, ending: 'expired', unheard } : one,
+  )
+  expect(told(first, second, { ...part, entries })).toEqual(['db was down for at most 16.0 s, and moved from a to b'])
 })

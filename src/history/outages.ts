@@ -10,6 +10,7 @@ import {
   unseenSitesIn,
   wasNeverHeard,
 } from './coverage.ts'
+import { cutBefore, ticketMs } from './cuts.ts'
 import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
 import { exactly, isWide, type Moment, momentOf } from './moments.ts'
@@ -36,6 +37,12 @@ export interface Outage extends Period {
   readonly ended: Moment
   /** When it has certainly not served. It may serve until its stop ends, and as soon as its start begins. */
   readonly certain: readonly Period[]
+  /** When an agent's result last showed that it served. It is infinite if no trace has one. */
+  readonly checked: number
+  /** It began when its node was cut off, which the cluster noticed at the end of this period. */
+  readonly cut: Period | undefined
+  /** Its length may be shorter by the factor `pace`, and wrong by `errorMs`. */
+  readonly clock: { readonly pace: number; readonly errorMs: number }
   /** Its node has fallen silent. The resource may have outlived the daemon, until a fencing. */
   readonly isSilent: boolean
   /** Whether it began with a stop or demotion that the cluster had decided. */
@@ -49,18 +56,22 @@ export interface Outage extends Period {
   readonly phases: readonly Phase[]
 }
 
-/** The bounds on the length of an outage. The upper one is infinite if the traces give none. */
-export function lengthOf({ began, ended, certain, mayBeLonger, mayBeShorter }: Outage): {
-  least: number
-  most: number
-} {
+/**
+ * The bounds on the length of an outage. `most` holds if the resource was healthy until the outage began, and `unnoticed` even if it had
+ * failed right after its last check. They are infinite if the traces give none.
+ */
+export function lengthOf(outage: Outage): Record<'least' | 'most' | 'unnoticed', number> {
+  const { began, ended, certain, checked, clock, mayBeLonger, mayBeShorter } = outage
+  const most = mayBeLonger ? Infinity : ended.until - began.from + clock.errorMs
+  const sum = certain.reduce((ms, one) => ms + one.until - one.from, 0)
   return {
-    least: mayBeShorter ? 0 : certain.reduce((ms, one) => ms + one.until - one.from, 0),
-    most: mayBeLonger ? Infinity : ended.until - began.from,
+    least: mayBeShorter ? 0 : Math.max(0, sum * clock.pace - clock.errorMs),
+    most,
+    unnoticed: most + Math.max(0, began.from - checked),
   }
 }
 
-type Gap = Omit<Outage, 'phases' | 'name'>
+type Gap = Omit<Outage, 'phases' | 'name' | 'clock'>
 
 /** The outages of each resource that is in no group, and of each group, in the order of their beginning. */
 export function outagesOf(history: History, services: readonly Service[]): Outage[] {
@@ -79,7 +90,7 @@ export function outagesOf(history: History, services: readonly Service[]): Outag
       const spots = members[0]?.rings.flatMap(one => blindSpots.get(one) ?? []) ?? []
       return joined(gaps)
         .map(gap => withBlindSpots(history, gap, members[0]?.needsTicket ? [...blindSpots.values()].flat() : spots))
-        .map(gap => ({ ...gap, name, phases: phasesOf(history, gap, own) }))
+        .map(gap => ({ ...gap, name, clock: clockOf(history, gap), phases: phasesOf(history, gap, own) }))
     })
     .sort((a, b) => a.from - b.from)
 }
@@ -96,6 +107,8 @@ function gapsOf(
   }
   const serving = servingOf(service)
   const periods = union(serving)
+  const checks = serving.flatMap(one => one.checks).sort((a, b) => a - b)
+  const unfinished = unfinishedOf(service, actions)
   const [ending, beginning] = [
     new Map(serving.map(one => [one.until, one])),
     new Map(serving.map(one => [one.from, one])),
@@ -116,7 +129,11 @@ function gapsOf(
       const lost = silence && service.stays.find(one => one.isLost && one.node === node && one.from === from)
       const known = isReported ? { from: decided?.at ?? from, until: from } : changeAt(node, from)
       const end = silence ? { from, until: Math.min(until, lost?.until ?? until) } : known
-      const began = { ...end, from: Math.max(end.from, ending.get(from)?.from ?? from) }
+      const cut = cutBefore(history, node, reached, from)
+      // No outage begins before the previous one has ended.
+      const since = periods[firstWhere(periods, one => one.until >= from)]?.from ?? from
+      const began = { ...end, from: Math.max(Math.min(end.from, cut?.from ?? Infinity), since) }
+      const hasCheck = first?.result === 'done' && first.task === 'demote'
       const back = changeAt(reached, until)
       const ended = { ...back, from: Math.max(back.from, began.from) }
       const surely = {
@@ -128,7 +145,9 @@ function gapsOf(
         until: ended.until,
         began,
         ended,
-        certain: surely.from < surely.until ? [surely] : [],
+        certain: surely.from < surely.until ? without(surely, unfinished) : [],
+        checked: hasCheck ? from : (checks[firstWhere(checks, at => at > from) - 1] ?? -Infinity),
+        cut: cut && cut.from < end.from ? cut : undefined,
         isSilent: silence !== undefined,
         services: [service],
         left: node,
@@ -140,6 +159,17 @@ function gapsOf(
       }
     },
   )
+}
+
+/** When a start or promotion may have taken effect on some node, although it has not succeeded or has no recorded result. */
+function unfinishedOf({ role, stays }: Service, actions: readonly Entry<'action'>[]): Period[] {
+  const task = role === 'promoted' ? /^promote$/ : /^(?:start|migrate_from)$/
+  const attempts = actions.flatMap(({ node, at, until, ...action }) => {
+    if (!task.test(action.task) || action.result === 'done') return []
+    const [active] = overlapping(union(stays.filter(one => one.node === node)), { from: until, until: until + 1 })
+    return { from: at, until: active?.until ?? until }
+  })
+  return union(attempts)
 }
 
 /** A failed action proves nothing, unless the agent has found the resource stopped. */
@@ -187,6 +217,7 @@ function joined(gaps: readonly Gap[]): Gap[] {
         began: { from: last.from, until: Math.min(last.began.until, gap.began.until) },
         ended: { from: Math.max(last.ended.from, gap.ended.from), until },
         certain: union([...last.certain, ...gap.certain]),
+        checked: Math.min(last.checked, gap.checked),
         reached,
         services: [...new Set([...last.services, ...gap.services])],
         mayBeLonger: last.mayBeLonger || gap.mayBeLonger,
@@ -214,20 +245,25 @@ function withBlindSpots(history: History, gap: Gap, spots: readonly BlindSpot[])
   return lacks.length > 0 ? { ...gap, mayBeShorter: true, lacks: [...gap.lacks, ...lacks] } : gap
 }
 
-/** The stop of a resource begins within this time after the loss of its ticket. */
-const ticketMs = 60_000
+/** Where only system clocks have measured a part of an outage, it may be as wrong as any of them was. */
+function clockOf({ clocks: { pace, seams, skews } }: History, { from, until, left, reached }: Gap): Outage['clock'] {
+  const hasSeam = seams.some(
+    one => (one.machine === left || one.machine === reached) && one.from < until && one.until > from,
+  )
+  return { pace, errorMs: hasSeam ? Math.max(...skews.flatMap(one => [one.most, -one.least])) : 0 }
+}
 
 /** Each milestone ends a phase that began with the previous one. */
 function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[]): Phase[] {
-  const { from, until, left, reached, began, ended, isSilent } = gap
+  const { from, until, left, reached, began, ended, isSilent, cut } = gap
   const during = <E extends Entry>(entries: readonly E[]): E[] => within(entries, from, until)
   const fenced = during(history.all('fencing', left)).find(one => one.isDone)
-  const lost = during(history.all('lost', left)).find(one => !gap.isOrderly && one.at <= (fenced?.at ?? until))
-  const isFound = !isSilent && !gap.isOrderly && began.until > from
+  const lost = during(history.all('lost', left)).find(one => (!gap.isOrderly || cut) && one.at <= (fenced?.at ?? until))
+  const isFound = !cut && !isSilent && !gap.isOrderly && began.until > from
   const grants = gap.services.some(one => one.needsTicket) || history.ringOf(left) !== history.ringOf(reached ?? left)
   const granted = during(history.all('ticket')).findLast(one => one.state === 'granted')
   const milestones: readonly (readonly [Phase['name'], number | undefined])[] = [
-    ['detection', isFound ? began.until : undefined],
+    ['detection', cut?.until ?? (isFound ? began.until : undefined)],
     [
       'stop',
       during(actions).findLast(one => one.task === 'stop' && one.node === left && one.result !== 'pending')?.until,

@@ -8,7 +8,9 @@ import { overlapping, union, within, without } from './periods.ts'
 export interface Stay extends Period {
   readonly node: Key
   readonly role: Exclude<Role, 'stopped'>
-  /** The node was silent, so `role` is only the last one known. */
+  /** When an agent's result has shown the role. An outage between two of these may have left no trace. */
+  readonly checks: readonly number[]
+  /** The node was silent or stalled, or had restarted and not probed yet, so `role` is only the last one known. */
   readonly isUnknown: boolean
   /** The instance did not outlive that silence: it was fenced, found stopped or started elsewhere, or its node is still lost. */
   readonly isLost: boolean
@@ -46,7 +48,7 @@ export function servingOf({ stays, role }: Service): Stay[] {
 }
 
 function staysOf(history: History, changes: readonly Entry<'role'>[]): Stay[] {
-  return changes.flatMap(({ node, role, at }, i): Stay[] => {
+  return changes.flatMap(({ node, role, at, checks = [at] }, i): Stay[] => {
     if (role === 'stopped') return []
     const next = changes[i + 1]
     const whole = { from: at, until: next?.at ?? history.until }
@@ -62,15 +64,25 @@ function staysOf(history: History, changes: readonly Entry<'role'>[]): Stay[] {
       ...period,
       node,
       role,
+      checks: checks.filter(one => one >= period.from && one <= period.until),
       isUnknown,
       isLost,
     })
-    const silences = overlapping(absences, known).map(one => ({
+    // A trace that resumes while its clock is uncertain may have done so later.
+    const restarts = within(history.all('traced', node), at + 1, known.until).map(one => ({
+      from: one.at,
+      until: one.isStart
+        ? (checks.find(check => check >= one.at) ?? known.until)
+        : one.at + history.slackAt(node, one.at),
+    }))
+    const stalls = history.all('stall', node).map(one => ({ from: one.at, until: one.until }))
+    const doubts = union([...absences, ...restarts, ...stalls].filter(one => one.until > one.from))
+    const silences = overlapping(doubts, known).map(one => ({
       from: Math.max(at, one.from),
       until: Math.min(known.until, one.until),
     }))
     return [
-      ...without(known, absences).map(one => stay(one, false)),
+      ...without(known, doubts).map(one => stay(one, false)),
       ...silences.map(one => stay(one, true)),
       // The node was silent from the first, and this empty period says that the instance had served.
       ...(fatal && known.until === at ? [stay(known, true)] : []),

@@ -45,6 +45,10 @@ export function stateOf<S>({ node, before }: Step, machine: string): S | undefin
   return before?.[node.stack.machines.findIndex(one => one.name === machine)] as S | undefined
 }
 
+export function stateAfter<S>(step: Step, machine: string): S | undefined {
+  return stateOf({ ...step, before: step.result?.state }, machine)
+}
+
 export function configOf<C>({ node }: Step, machine: string): C | undefined {
   return node.contexts[node.stack.machines.findIndex(one => one.name === machine)]?.config as C | undefined
 }

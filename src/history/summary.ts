@@ -26,7 +26,11 @@ export function summaryOf(account: Account, incident: Incident): Summary {
   const all = clausesOf(history, incident)
   const grave = all.filter(({ entry }) => all.length <= most.events || !/^(?:stall|slow-save)$/.test(entry.kind))
   const faults = grave.filter(one => !one.isReaction)
-  const causes = (faults.length > 0 ? faults : grave.slice(0, 1)).slice(0, most.causes)
+  const rejection = faults.find(one => one.entry.kind === 'rejection')
+  const earlier = faults.slice(0, rejection && faults.indexOf(rejection))
+  const causes = rejection
+    ? [...earlier.slice(0, most.causes - 1), rejection]
+    : (faults.length > 0 ? faults : grave.slice(0, 1)).slice(0, most.causes)
   const reactions = ends(
     grave.filter(one => one.isReaction && !causes.includes(one)),
     most.reactions,
@@ -35,8 +39,9 @@ export function summaryOf(account: Account, incident: Incident): Summary {
   const moment = causes[0]?.moment ?? exactly(incident.from)
   const [first = [], ...others] = [
     causes.map(one => one.text),
-    [...reactions.map(one => one.text), ...recoveryOf(history, incident)],
-    costsOf(account, incident),
+    // A rejected run may have done anything to its resources.
+    [...reactions.map(one => one.text), ...(rejection ? [] : recoveryOf(history, incident))],
+    rejection ? [] : costsOf(account, incident),
   ].filter(one => one.length > 0)
   const textOf = (date: string): string =>
     [sentenceOf(history, date, first), ...others.map(one => sentenceOf(history, '', one))].join(' ')

@@ -24,8 +24,32 @@ export interface Skew {
   readonly most: number
 }
 
+/** What the clocks leave open about a length on the time base. */
+export interface ClockErrors {
+  /** It is empty if the system clocks agree. */
+  readonly skews: readonly Skew[]
+  /** The rate of the slowest monotonic clock, as a share of that of the time base, which follows the fastest. */
+  readonly pace: number
+  /** The periods that only a system clock has measured, because no message relates a machine's clock before them to that after them. */
+  readonly seams: readonly (Period & { readonly machine: Key })[]
+}
+
+/** A rate is measured over this time. */
+const paceMs = 5000
+/** Time services slew a clock by up to a twelfth in either direction. */
+const leastPace = 11 / 13
+
 /** System clocks that differ by less need no correction. */
 const toleranceMs = 50
+
+/** A receipt may have been matched with an equal message from before its sender's reboot. That send has no time on the new clock. */
+export function withinReadings(links: readonly ClockLink[], readings: readonly Reading[]): ClockLink[] {
+  const ofClocks = groupedBy(readings, one => one.clock)
+  return links.map(link => {
+    const first = Math.min(...(ofClocks.get(link.from) ?? []).map(one => one.from))
+    return { ...link, samples: link.samples.filter(one => one.sent >= first - toleranceMs) }
+  })
+}
 
 /** Whether the system clocks can serve as the time base: none was set, and no message has arrived before it was sent. */
 export function clocksAgree(readings: readonly Reading[], links: readonly ClockLink[]): boolean {
@@ -71,7 +95,36 @@ export class Timebase {
     return reading ? this.momentOf({ clock: reading.clock, time: wall - reading.lead, wall }).from : wall
   }
 
-  skews(): Skew[] {
+  errors(): ClockErrors {
+    const all = [...this.#readings.values()]
+    const seams = all.flatMap(own =>
+      own.slice(1).flatMap((next, i) => {
+        const last = own[i] as Reading
+        if (this.#scaleOf(last).group === this.#scaleOf(next).group) return []
+        return { machine: last.machine, from: this.#timeOn(last, last.until), until: this.#timeOn(next, next.from) }
+      }),
+    )
+    return {
+      skews: this.#skews(),
+      pace: all.flat().reduce((least, one) => Math.min(least, this.#paceOf(one)), 1),
+      seams,
+    }
+  }
+
+  /** The median leaves out the times at which the clock has stood still. A short reading has too few parts for that. */
+  #paceOf(reading: Reading): number {
+    const length = reading.until - reading.from
+    const count = length < 3 * paceMs ? 1 : Math.floor(length / paceMs)
+    const timeAt = (i: number): number => this.#timeOn(reading, reading.from + (i * length) / count)
+    const paces = Array.from({ length: count }, (_, i) => length / count / (timeAt(i + 1) - timeAt(i)))
+    return length < paceMs / 2 ? 1 : Math.max(leastPace, paces.sort((a, b) => a - b)[count >> 1] as number)
+  }
+
+  #timeOn({ clock }: Reading, time: number): number {
+    return this.momentOf({ clock, time, wall: 0 }).from
+  }
+
+  #skews(): Skew[] {
     return [...this.#readings].map(([machine, own]) => {
       const all = own.flatMap(one => [this.#skewOf(one, one.from), this.#skewOf(one, one.until)]).sort((a, b) => a - b)
       return { machine, least: all[0] ?? 0, most: all.at(-1) ?? 0 }

@@ -4,7 +4,7 @@ import type { ReplicatorState } from '../../gen/cluster/replication.ts'
 import { tags } from '../../gen/tags.ts'
 import type { NodeId } from '../core/machine.ts'
 import type { Entry } from './entries.ts'
-import type { Journal, Step, Watcher } from './step.ts'
+import { type Journal, type Step, stateAfter, type Watcher } from './step.ts'
 import { firstOfRing } from './watch-fencing.ts'
 
 const longestCommand = 80
@@ -34,8 +34,7 @@ export function watchCommands(journal: Journal): Watcher {
       Revised: (step, { revision, parent }: Revised) => {
         if (revision.epoch <= parent.epoch || !isFirst(revision.canonical, step)) return
         journal.add(step, { kind: 'cib', epoch: revision.epoch })
-        const at = step.node.stack.machines.findIndex(one => one.name === 'Replicator')
-        const replicator = step.result?.state[at] as ReplicatorState | undefined
+        const replicator = stateAfter<ReplicatorState>(step, 'Replicator')
         const edit = replicator?.loaded.at(0)?.edits?.history.items.find(one => one.epoch === revision.epoch)
         if (edit && !ofTicketMember.test(edit.remark.summary)) add(step, edit.origin, edit.remark.summary)
       },

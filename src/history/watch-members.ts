@@ -2,9 +2,11 @@ import type { Adopted, Attached, SatelliteState } from '../../gen/satellite/sate
 import type { GatherEntered } from '../../gen/totem/evs/messages.ts'
 import type { EvsState } from '../../gen/totem/evs.ts'
 import type { Regular, Ring, Transitional } from '../../gen/totem/types.ts'
+import type { QuorumChanged } from '../../gen/votequorum/messages.ts'
 import type { VotequorumState } from '../../gen/votequorum/votequorum.ts'
 import type { Named, NodeId } from '../core/machine.ts'
 import { same } from '../core/value.ts'
+import { ringName } from '../runtime/ring/ring-name.ts'
 import type { Entry } from './entries.ts'
 import { type Journal, type Step, stateOf, type Watcher } from './step.ts'
 
@@ -13,6 +15,7 @@ interface View {
   readonly contacts: Map<NodeId, Entry<'contact'>>
   readonly heard: Map<NodeId, number>
   members: readonly NodeId[]
+  ring?: Entry<'ring'>
   isGathering: boolean
   quorate: boolean | undefined
   token?: { readonly message: Named; readonly at: number }
@@ -40,16 +43,22 @@ export function watchMembers(journal: Journal): Watcher {
     return contact.until
   }
 
-  function install(step: Step, view: View, { rep, seq }: Ring, members: readonly NodeId[], isFound?: true): void {
+  function install(step: Step, view: View, ring: Ring, members: readonly NodeId[], isFound?: true): void {
     view.members = members
     view.isGathering = false
     for (const one of members) open(step, view, one)
-    journal.add(step, { kind: 'ring', id: `${rep}.${seq}`, members: members.map(keyOf), ...(isFound && { isFound }) })
+    view.ring = journal.add(step, {
+      kind: 'ring',
+      id: ringName(ring),
+      members: members.map(keyOf),
+      ...(isFound && { isFound }),
+    })
   }
 
   function setQuorum(step: Step, view: View, quorate: boolean, isFound?: true): void {
     if (view.quorate !== quorate) journal.add(step, { kind: 'quorum', quorate, ...(isFound && { isFound }) })
     view.quorate = quorate
+    if (view.ring) view.ring.decided ??= step.time
   }
 
   /** Only a satellite that runs resources has a name, in the CIB. */
@@ -69,8 +78,14 @@ export function watchMembers(journal: Journal): Watcher {
   }
 
   function detach(step: Step, view: View, { satellite }: OfSatellite): number | undefined {
-    setParent(step, satellite, undefined)
+    orphan(step, view, satellite)
     return close(view, satellite, view.members)
+  }
+
+  /** A minority does not know of a parent in another partition. */
+  function orphan(step: Step, { quorate, members }: View, satellite: NodeId): void {
+    const parent = parents.get(satellite)
+    if (quorate || parent === undefined || members.includes(parent)) setParent(step, satellite, undefined)
   }
 
   /** A satellite repeats some signals of its parent, and has no view of its own. */
@@ -93,7 +108,8 @@ export function watchMembers(journal: Journal): Watcher {
       views.set(self, view)
       if (step.input?.kind === 'start') return
       install(step, view, evs.ring, evs.members.items, true)
-      setQuorum(step, view, stateOf<VotequorumState>(step, 'Votequorum')?.quorate ?? false, true)
+      const votes = stateOf<VotequorumState>(step, 'Votequorum')
+      if (!votes?.syncing) setQuorum(step, view, votes?.quorate ?? false, true)
       if (evs.phase === 'Operational') return
       view.isGathering = true
       journal.add(step, { kind: 'gathering', isTokenLost: false, isFound: true })
@@ -130,14 +146,16 @@ export function watchMembers(journal: Journal): Watcher {
         for (const [id, contact] of view.contacts) if (members.has(id)) contact.until = step.time
       }),
       Regular: onRing((step, view, { ring, members }: Regular) => install(step, view, ring, members.items)),
-      QuorumChanged: onRing((step, view, { quorate }: { readonly quorate: boolean }) => setQuorum(step, view, quorate)),
+      QuorumChanged: onRing((step, view, { quorate, members }: QuorumChanged) => {
+        if (members.items.join() === view.members.join()) setQuorum(step, view, quorate)
+      }),
       Attached: (step, { parent }: Attached) => setParent(step, step.node.self, parent),
       Detached: step => setParent(step, step.node.self, undefined),
       Adopted: onRing((step, view, { satellite, parent }: Adopted) => {
         setParent(step, satellite, parent)
         open(step, view, satellite)
       }),
-      Orphaned: onRing((step, _, { satellite }: OfSatellite) => setParent(step, satellite, undefined)),
+      Orphaned: onRing((step, view, { satellite }: OfSatellite) => orphan(step, view, satellite)),
       SatelliteLeft: onRing(detach),
       SatelliteLost: onRing((step, view, signal: OfSatellite) => {
         const since = detach(step, view, signal)

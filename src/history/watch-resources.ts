@@ -30,6 +30,8 @@ interface Placement extends Instance {
   role?: Role
   /** When `role` was last known to hold. */
   seenAt?: number
+  /** Those of the entry about `role`. */
+  checks?: number[]
   pending?: Entry<'action'> | undefined
 }
 
@@ -68,10 +70,15 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     of.seenAt = step.time
     if (role === undefined || role === before) return
     of.role = role
+    of.checks = []
     if (before === undefined && role === 'stopped') return
     const since = cause === 'found' || role === 'failed' ? { since: seenAt } : {}
     const at = cause === 'fenced' ? Math.max(seenAt, fencedAt(step, node)) : step.time
-    journal.add(step, { kind: 'role', node: journal.keyOf(node), resource, instance, role, cause, ...since }, at)
+    journal.add(
+      step,
+      { kind: 'role', node: journal.keyOf(node), resource, instance, role, cause, checks: of.checks, ...since },
+      at,
+    )
   }
 
   function fencedAt({ time }: Step, node: NodeId): number {
@@ -95,7 +102,9 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     const isAbsent = job.task === 'monitor' && job.interval === 0 && code === codes.notInstalled
     const isFailure = !isAbsent && failed(job, ending)
     if (isMonitor && !isFailure) {
-      if (!placement.pending) setRole(step, node, placement, isAbsent ? 'stopped' : rolesFound[code], 'found')
+      if (placement.pending) return
+      setRole(step, node, placement, isAbsent ? 'stopped' : rolesFound[code], 'found')
+      placement.checks?.push(step.time)
       return
     }
     const isOwn = !isMonitor && placement.pending?.task === job.task
@@ -106,6 +115,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     if (isOwn) placement.pending = undefined
     if (!isFailure && job.task === 'start') decisions.carriedOut(job.name)
     setRole(step, node, placement, isFailure ? 'failed' : effects[job.task]?.[1], 'action')
+    if (!isFailure && effects[job.task]?.[1]) placement.checks?.push(step.time)
   }
 
   const resultKey = (node: NodeId, job: Job, ending: AgentResult): string =>
@@ -129,6 +139,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
   function survey(step: Step, { cib, hosts }: Cluster, renewed?: NodeId): void {
     if (!known.has(cib.resources) || !known.has(cib.constraints)) for (const one of resourcesOf(cib)) found(one)
     known.add(cib.resources).add(cib.constraints)
+    const names = new Set(cib.resources.items.map(one => one.name))
     for (const [node, host] of hosts) {
       const entry = cib.nodes.items[host]
       if (!entry) continue
@@ -138,6 +149,10 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
         const placement = placementOf(node, history)
         if (placement.role === undefined || node === renewed) setRole(step, node, placement, roleIn(history), 'found')
       }
+      // A resource that was deleted during a gap leaves no history.
+      for (const one of placements.get(node)?.values() ?? [])
+        if (!names.has(one.name) && !entry.peer.histories.items.some(({ name }) => name === one.name))
+          setRole(step, node, one, 'stopped', 'found')
     }
   }
 

@@ -1,11 +1,11 @@
 import type { ControllerState } from '../../gen/cluster/controller.ts'
-import type { TicketsChanged } from '../../gen/cluster/messages.ts'
+import type { Serving } from '../../gen/cluster/messages.ts'
 import { tags } from '../../gen/tags.ts'
 import type { WriteTicket } from '../../gen/ticket/messages.ts'
 import type { TicketConfig } from '../../gen/ticket/ticket.ts'
 import type { NodeId } from '../core/machine.ts'
 import type { Entry } from './entries.ts'
-import { configOf, type Journal, type Step, stateOf, type Watcher } from './step.ts'
+import { configOf, type Journal, type Step, stateAfter, stateOf, type Watcher } from './step.ts'
 
 interface Member {
   readonly heard: Map<NodeId, number>
@@ -23,11 +23,21 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
   const members = new Map<NodeId, Member>()
   const states = new Map<string, Entry<'ticket'>['state']>()
   const expired = new Set<string>()
-  /** The nodes that have known of a grant since their start. */
-  const holders = new Set<NodeId>()
+  /** The members of the last ring with quorum that have not restarted since. Before such a ring, those that have had a grant. */
+  let informed = new Set<NodeId>()
+  let hasHadQuorum = false
   const ticket = ticketOf(recording)
 
-  function inCib(step: Step, tickets: TicketsChanged['tickets']): void {
+  /**
+   * On a new ring the members forget their grants, and merge them again, so only an acting controller has the tickets of its ring. A
+   * partition without quorum speaks for the site only if no other has taken its place.
+   */
+  function inCib(step: Step, controller: ControllerState | undefined): void {
+    if (controller?.phase !== 'Acting') return
+    const { tickets, quorate } = controller.replica.cluster.cib
+    if (quorate) [informed, hasHadQuorum] = [new Set(controller.members), true]
+    else if (!hasHadQuorum && tickets.size > 0) informed.add(step.node.self)
+    if (!informed.has(step.node.self)) return
     for (const name of new Set([...states.keys(), ...[...tickets].map(([one]) => one)])) {
       const ended = expired.has(name) ? 'expired' : 'revoked'
       const state = tickets.has(name) ? (tickets.get(name) ? 'standby' : 'granted') : ended
@@ -36,7 +46,6 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
       else states.delete(name)
     }
     expired.clear()
-    if (tickets.size > 0) holders.add(step.node.self)
   }
 
   function write(step: Step, { granted, validFor }: WriteTicket): void {
@@ -63,9 +72,8 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
   return {
     begin: step => {
       const { self } = step.node
-      holders.delete(self)
-      const controller = stateOf<ControllerState>(step, 'Controller')
-      if (controller?.phase === 'Acting') inCib(step, controller.replica.cluster.cib.tickets)
+      informed.delete(self)
+      inCib(step, stateOf<ControllerState>(step, 'Controller'))
       const config = configOf<TicketConfig>(step, 'Ticket') ?? configOf<TicketConfig>(step, 'ManualTicket')
       if (!config) return
       const all = [...config.sites, ...config.arbitrators]
@@ -89,10 +97,10 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
     signals: {
       WriteTicket: write,
       LeaseExpired: (_, signal: { readonly ticket: string }) => void expired.add(signal.ticket),
-      [tags.TicketsChanged]: (step, { tickets }: TicketsChanged) => {
-        // A node that has just started knows of no grant until it meets the others.
-        const isNew = stateOf<ControllerState>(step, 'Controller')?.fresh && tickets.size === 0
-        if (!isNew || holders.has(step.node.self)) inCib(step, tickets)
+      [tags.TicketsChanged]: step => inCib(step, stateAfter(step, 'Controller')),
+      // A minority may lack the node that has timed a lease.
+      Serving: (step, { quorate }: Serving) => {
+        if (quorate || expired.size > 0) inCib(step, stateAfter(step, 'Controller'))
       },
     },
   }

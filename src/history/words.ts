@@ -4,6 +4,7 @@ import type { Entry } from './entries.ts'
 import type { History } from './history.ts'
 import { isWide, type Moment } from './moments.ts'
 import { lengthOf, type Outage, type Phase } from './outages.ts'
+import type { Skew } from './timebase.ts'
 
 /** `0.4 s`, `11.3 s`, `4 min 10 s`, `2 h 5 min`. */
 export function lengthText(ms: number): string {
@@ -34,16 +35,22 @@ export function downText(outage: Outage): string {
   const { least, most } = lengthOf(outage)
   if (most === Infinity) return outage.mayBeShorter || least === 0 ? 'an unknown time' : `at least ${lengthText(least)}`
   if (!outage.mayBeShorter && !isWide({ from: least, until: most })) return lengthText(most)
-  const isOpen = outage.isSilent || !isWide({ from: 0, until: least })
+  const isOpen = outage.isSilent || outage.cut !== undefined || !isWide({ from: 0, until: least })
   return isOpen ? `at most ${lengthText(most)}` : `between ${lengthText(least)} and ${lengthText(most)}`
+}
+
+/** ` (up to 12.3 s if it had failed unnoticed)`, which follows the length of an outage. It is empty if that adds no more than a second. */
+export function unnoticedText({ most, unnoticed }: Record<'most' | 'unnoticed', number>, subject = 'it'): string {
+  if (most === Infinity || !isWide({ from: most, until: unnoticed })) return ''
+  return ` (${unnoticed === Infinity ? 'longer' : `up to ${lengthText(unnoticed)}`} if ${subject} had failed unnoticed)`
 }
 
 /** A system clock that is wrong by less is no news. */
 const leastSkewMs = 500
 
 /** Says which system clocks differed from the time base. It is empty if none did. */
-export function clocksText({ skews, nameOf }: History): string {
-  const errorOf = ({ least, most }: History['skews'][number]): number => (most > -least ? most : least)
+export function clocksText({ clocks: { skews }, nameOf }: History): string {
+  const errorOf = ({ least, most }: Skew): number => (most > -least ? most : least)
   const wrong = skews.filter(one => Math.abs(errorOf(one)) >= leastSkewMs)
   const clauses = wrong.slice(0, mostLacks).map(one => {
     const error = `${one.most - one.least >= leastSkewMs ? 'up to ' : ''}${lengthText(Math.abs(errorOf(one)))}`
@@ -70,6 +77,7 @@ export function lacksText(lacks: readonly Lack[]): string {
 }
 
 const mostLacks = 3
+const longestReason = 240
 
 /** `detection 8.1 s, fencing 3.1 s, start 0.3 s` */
 export function phasesText({ phases }: Outage): string {
@@ -150,8 +158,14 @@ export function entryText(history: History, entry: Entry): string | undefined {
     case 'halt':
       return `${by} halted (${entry.why})`
     case 'rejection':
-      return `a step of ${by} is rejected: ${entry.why}`
+      return `event ${entry.index} of ${by} was rejected${reasonText(entry.why)}`
   }
+}
+
+function reasonText(why: string): string {
+  const [, property, meaning] = /^(\S+) does not hold after this event: (.*)/s.exec(why) ?? []
+  const text = property ? ` by the property ${property}: ${meaning}` : `: ${why}`
+  return text.length > longestReason ? `${text.slice(0, longestReason)}…` : text
 }
 
 function fencingText({ nameOf }: History, { node, executor, means, isDone }: Entry<'fencing'>): string {

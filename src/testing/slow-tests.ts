@@ -5,6 +5,7 @@ export const slowTests: readonly string[] = [
   'conformance/checker/traces/cuts.test.ts',
   'conformance/checker/traces/releases.test.ts',
   'conformance/suites/booth/recorded.test.ts',
+  'conformance/suites/explanations/timeline.test.ts',
   'conformance/suites/logs/logs.test.ts',
   'conformance/suites/membership/refinement.test.ts',
   'conformance/suites/quorum-live/late.test.ts',

@@ -1,44 +1,38 @@
-import path from 'node:path'
 import { replayHistory } from '../../../src/cli/replay-history.ts'
 import { random } from '../../../src/core/random.ts'
-import type { Entry } from '../../../src/history/entries.ts'
 import { subjectOf } from '../../../src/history/history.ts'
 import type { Account } from '../../../src/history/incidents.ts'
-import { firstWhere } from '../../../src/history/periods.ts'
-import type { Step } from '../../../src/history/step.ts'
 import { summaryOf } from '../../../src/history/summary.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
-import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
-import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
-import type { World } from '../../../src/simulate/cluster/world.ts'
-import type { ReplayedEvent } from '../../checker/traces/selection.ts'
 import type { Recording } from '../../checker/traces/sites/recordings.ts'
 import type { SuiteResult } from '../suite.ts'
 import { selectedSeeds } from '../verdicts/seeds.ts'
-import { rejectionIn, withRecordedRun } from '../verdicts/simulated.ts'
+import { rejectionIn } from '../verdicts/simulated.ts'
 import { isInjected } from './causes.ts'
-import { type Comparison, judgeOutages } from './outages.ts'
+import { type Comparison, machineOf } from './comparison.ts'
+import { judgeOutages } from './outages.ts'
 import { differenceOf, shiftedSegment } from './shifted.ts'
-import { type Truth, watchTruth } from './truth.ts'
+import { withComparison } from './simulated.ts'
+import { judgeTimeline } from './timeline.ts'
 
 /** For each claim of one run, what is wrong with it. */
-type Findings = Record<'outages' | 'causes' | 'shifts' | 'verdicts', (string | undefined)[]>
+type Findings = Record<'outages' | 'traceless' | 'timeline' | 'causes' | 'shifts' | 'verdicts', (string | undefined)[]>
 
 /** The seeds lie above those of the other suites. */
 const seedBase = 40_000_001
 const shifts = [-3_600_000, -30_000, -2000, 2000, 30_000, 3_600_000]
-/** A cause is a guess, and a resource may die unseen. These shares lie below those of the first draw, and catch a regression. */
-const leastRight = { outages: 0.85, causes: 0.7, shifts: 0.7 } as const
+/** A cause is a guess. These shares lie below the measured ones, and catch a regression. */
+const leastRight = { outages: 0.97, timeline: 0.99, causes: 0.7, shifts: 0.7 } as const
 
 /**
- * Lets the simulation check the explanations of its own runs: their outages, their causes, and whether a wrong clock changes them.
+ * Lets the simulation check the explanations of its own runs: their outages, timelines and causes, and whether a wrong clock changes them.
  * MUSTER_SEED selects the range of seeds, and MUSTER_ROUNDS their number.
  */
 export async function explanations(): Promise<SuiteResult> {
   const { MUSTER_VERBOSE } = process.env
   const seeds = selectedSeeds(seedBase, 100)
   compileBriefly()
-  const all: Findings = { outages: [], causes: [], shifts: [], verdicts: [] }
+  const all: Findings = { outages: [], traceless: [], timeline: [], causes: [], shifts: [], verdicts: [] }
   const failures: { name: string; lines: string[] }[] = []
   const wrongIn = (findings: Findings['outages']): string[] => findings.filter(one => one !== undefined)
   for (const seed of seeds) {
@@ -53,6 +47,8 @@ export async function explanations(): Promise<SuiteResult> {
     `${findings.length - wrongIn(findings).length} of ${findings.length}`
   const told = [
     `in ${seeds.length} runs from seed ${seeds[0]}, ${rate(all.outages)} outages lie within their stated bounds`,
+    `${all.traceless.length} more lay between two checks, and left no trace`,
+    `${rate(all.timeline)} bars and sentences agree with the truth`,
     `${rate(all.causes)} named causes were injected`,
     `${rate(all.shifts)} accounts stay the same when one clock is shifted`,
     `${rate(all.verdicts)} correct runs are not rejected`,
@@ -72,83 +68,31 @@ export async function explanations(): Promise<SuiteResult> {
   }
 }
 
-const machineOf = (file: string): string => file.split(path.sep).at(-4) as string
-
-/** Notes the true time of each step, and the machines on which each node has run. */
-class Anchors {
-  readonly times: { readonly time: number; readonly truth: number }[] = []
-  readonly machines = new Map<number, Set<string>>()
-  readonly #truth: Truth
-
-  constructor(truth: Truth) {
-    this.#truth = truth
-  }
-
-  add({ node, time, slack, stretch: given }: Step): void {
-    const stretch = given as ReplayedEvent['stretch']
-    const machine = machineOf(stretch.at.file)
-    const truth = slack ? undefined : this.#truth.timeOf(machine, stretch.time)
-    if (truth !== undefined) this.times.push({ time, truth })
-    this.machines.set(node.self, (this.machines.get(node.self) ?? new Set<string>()).add(machine))
-  }
-}
-
-async function judgeSeed(seed: number): Promise<Findings> {
-  let watched: Truth | undefined
-  const observe = (world: World): void => {
-    watched = watchTruth(world)
-  }
-  const trial = { ...drawTrial({ spec: await shippedSpec() }, seed), observe }
-  return withRecordedRun(trial, async ({ run, machines, recordings, hasStartedInIsolation }) => {
-    const truth = watched as Truth
-    const replayed = await replayHistory({ recordings }, {}, () => new Anchors(truth))
-    if (typeof replayed === 'string') throw new Error(replayed)
-    const { account, followers, verdicts } = replayed
-    const comparison = comparisonOf(account, followers, truth)
+function judgeSeed(seed: number): Promise<Findings> {
+  return withComparison(seed, async (comparison, { run, machines, recordings, hasStartedInIsolation }) => {
+    const { account, verdicts } = comparison
     const r = random(seed)
     const [machine, ms] = [r.pick(machines), r.pick(shifts)]
     const difference = differenceOf(account, await shiftedAccount(recordings, machine, ms))
     return {
-      outages: judgeOutages(comparison),
-      causes: judgeCauses(comparison, followers, truth),
+      ...judgeOutages(comparison),
+      timeline: judgeTimeline(comparison),
+      causes: judgeCauses(comparison),
       shifts: [difference && `with the clock of ${machine} shifted by ${ms} ms, ${difference}`],
       verdicts: run.violation || run.excused > 0 || hasStartedInIsolation ? [] : [rejectionIn(verdicts)],
     }
   })
 }
 
-type Followers = ReadonlyMap<string, readonly Anchors[]>
-
-function comparisonOf(account: Account, followers: Followers, truth: Truth): Comparison {
-  const times = [...followers.values()].flatMap(all => all.flatMap(one => one.times)).sort((a, b) => a.time - b.time)
-  const machinesIn = (ring: string): string[] =>
-    (followers.get(ring) ?? []).flatMap(one => [...one.machines.values()].flatMap(names => [...names]))
-  return {
-    account,
-    servingsOf: ({ name, rings }) => {
-      const machines = new Set(rings.flatMap(machinesIn))
-      return truth
-        .servings()
-        .filter(one => one.resource.replace(/:\d+$/, '') === name && machines.has(one.machine.name))
-    },
-    trueTime: time => {
-      const next = times[firstWhere(times, one => one.time >= time)] ?? times.at(-1)
-      return next ? next.truth + time - next.time : time
-    },
-  }
-}
-
-function judgeCauses({ account, trueTime }: Comparison, followers: Followers, truth: Truth): Findings['causes'] {
-  const { history } = account
-  const machinesOf = (entry: Entry): string[] => {
-    const { recording, id, name } = history.machine(subjectOf(entry))
-    return [name, ...(followers.get(recording) ?? []).flatMap(one => [...(one.machines.get(id) ?? [])])]
-  }
+function judgeCauses({ account, truth, trueTime, machinesOf }: Comparison): Findings['causes'] {
   return account.incidents.flatMap(incident => {
     const [cause] = summaryOf(account, incident).causes
-    if (!cause) return []
-    const moment = { from: trueTime(cause.moment.from), until: trueTime(cause.moment.until) }
-    const isRight = isInjected(cause, machinesOf(cause.entry), moment, truth.faults())
+    // A rejection is no guess at a cause, and `verdicts` counts the wrong ones.
+    if (!cause || cause.entry.kind === 'rejection') return []
+    const [{ by }, subject] = [cause.entry, subjectOf(cause.entry)]
+    const moment = { from: trueTime(cause.moment.from, by), until: trueTime(cause.moment.until, by) }
+    const machines = [account.history.machine(subject).name, ...machinesOf(subject)]
+    const isRight = isInjected(cause, machines, moment, truth.faults)
     return [isRight ? undefined : `no injected fault explains "${cause.text}" at ${(moment.from / 1000).toFixed(1)} s`]
   })
 }

@@ -26,6 +26,8 @@ interface Stage {
   readonly fault: () => Promise<string>
   /** The observer's name for each resource. */
   readonly watched: Readonly<Record<string, string>>
+  /** The fault cuts its victim off, which serves no client of the others from then on. */
+  readonly isCut?: true
 }
 
 type Fault = (cluster: Cluster) => Promise<void>
@@ -58,7 +60,7 @@ function ofThree(fault: Fault, prepare?: (lab: Lab) => void): (folder: string) =
 
 export const scenes: Readonly<Record<string, (folder: string) => Stage>> = {
   'power-loss': ofThree(faults['power-loss'] as Fault),
-  partition: ofThree(faults.partition as Fault),
+  partition: folder => ({ ...ofThree(faults.partition as Fault)(folder), isCut: true }),
   'failed-stop': ofThree(async cluster => {
     cluster.inject('db-stop-op3', "sleep 2; echo 'ocf-exit-reason:the data directory is busy' >&2; exit 1")
     await cluster.last.shell('rm /run/witness/db')
@@ -90,25 +92,32 @@ export const scenes: Readonly<Record<string, (folder: string) => Stage>> = {
       await sites.runsAt([sites.b])
       return sites.a.name
     }
-    return { lab: sites.lab, watched: { shop: 'shop' }, setUp: () => sites.setUp(), fault }
+    return { lab: sites.lab, watched: { shop: 'shop' }, setUp: () => sites.setUp(), fault, isCut: true }
   },
+}
+
+/** The time from a cut until the resource was active on a host other than the victim. */
+function secondsWithout({ samples }: Lab, resource: string, victim: string, cut: number): number {
+  const back = samples.find(({ at, active }) => at > cut && active[resource]?.some(host => host !== victim))
+  return ((back?.at ?? Date.now()) - cut) / 1000
 }
 
 /** Plays a scene in FOLDER/lab. Leaves the trace stores, and nothing else, in FOLDER/stores, and FOLDER/observed.json. */
 export async function record(name: string, folder: string): Promise<void> {
-  const { lab, setUp, fault, watched } = (scenes[name] as (folder: string) => Stage)(path.join(folder, 'lab'))
-  let victim = ''
+  const { lab, setUp, fault, watched, isCut } = (scenes[name] as (folder: string) => Stage)(path.join(folder, 'lab'))
+  let [victim, began] = ['', 0]
   const recorder = await recordScene({
     lab,
     setUp,
     calmMs,
     fault: async () => {
+      began = Date.now()
       victim = await fault()
     },
     collect: (_, downOf) => {
       const seen = Object.entries(watched).map(([id, name]) => [
         id,
-        { down: downOf(name), on: lab.active(name).join() },
+        { down: isCut ? secondsWithout(lab, name, victim, began) : downOf(name), on: lab.active(name).join() },
       ])
       writeFileSync(path.join(folder, 'observed.json'), JSON.stringify({ victim, resources: Object.fromEntries(seen) }))
     },

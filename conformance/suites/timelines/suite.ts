@@ -20,7 +20,8 @@ const causes: Readonly<Record<string, RegExp>> = {
   'failed-stop': /found db stopped on OP.* the stop of db failed on OP \(the data directory is busy\).* op\d fenced OP/,
   'slow-disk': /command "standby OP.* the disks of op1 and op2 were slow/,
   'lost-parent': /OP fell silent.* op\d adopted the satellite op4.* site kept running on op4, and no resource was down/,
-  sites: /\(OP\) lost contact with the ticket members.* lost ticket shop when its lease expired.* \(op2\) took it over/,
+  sites:
+    /\(OP\) lost contact with the ticket members.* lost ticket shop when its lease expired.* \(op2\) took ticket shop over/,
 }
 
 interface Result {

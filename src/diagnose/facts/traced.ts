@@ -143,6 +143,7 @@ function statedBy(history: History, entry: Entry, members: Map<string, readonly 
     case 'command':
     case 'state-lost':
     case 'second-primary':
+    case 'rejection':
       return fact('noted', { reason: entryText(history, entry) ?? '' })
     case 'stall':
       return fact('stalled', { span })

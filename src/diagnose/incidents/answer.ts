@@ -39,6 +39,8 @@ export interface TracedOutage {
   /** The bounds on its length in milliseconds. `most` is `null` if the traces give none. */
   readonly least: number
   readonly most: number | null
+  /** The upper bound if the resource had failed unnoticed since its last check. */
+  readonly mostIfUnnoticed: number | null
 }
 
 const mostAdvice = 2

@@ -1,9 +1,10 @@
 /* What the events of a history mean, and what to do about them. */
 import type { Clause } from '../../history/clause.ts'
+import { hasFailed } from '../../history/coverage.ts'
 import type { Entry } from '../../history/entries.ts'
 import type { History } from '../../history/history.ts'
 import type { Incident } from '../../history/incidents.ts'
-import { hasFailed, kindOfLoss } from '../../history/losses.ts'
+import { kindOfLoss } from '../../history/losses.ts'
 import { within } from '../../history/periods.ts'
 import { lacksText } from '../../history/words.ts'
 import type { Fact } from '../facts/fact.ts'
@@ -32,7 +33,7 @@ export function adviceOn(
   events: readonly Clause[],
   factOf: (entry: Entry) => Fact | undefined,
 ): string[] {
-  const isUrgent = ({ entry }: Clause): number => Number(entry.kind === 'fencing' || entry.kind === 'fence-call')
+  const isUrgent = ({ entry }: Clause): number => Number(/^(?:fencing|fence-call|rejection)$/.test(entry.kind))
   const advice = events
     .toSorted((a, b) => isUrgent(b) - isUrgent(a))
     .flatMap(({ entry }) => factOf(entry)?.explanation?.advice ?? adviceOf(history, incident, entry) ?? [])
@@ -70,6 +71,8 @@ function adviceOf(history: History, incident: Incident, entry: Entry): string | 
       return `Find out what has promoted ${entry.resource} on ${name}, and compare the data of both primaries.`
     case 'halt':
       return `Read the log of ${name}. Unless it names a fault of that machine, report the halt with the archive of \`muster report\`.`
+    case 'rejection':
+      return 'Run `muster conform` on these traces for the details. Unless a fault of the machines or their configuration explains it, report the rejection with the archive of `muster report`.'
     case 'stall':
       return `Check whether ${name} was short of processors or memory, or was paused by its hypervisor.`
     case 'slow-save':

@@ -3,7 +3,7 @@ import type { Clause } from '../../history/clause.ts'
 import { longestFirst, outageText } from '../../history/costs.ts'
 import type { Entry } from '../../history/entries.ts'
 import { type History, subjectOf } from '../../history/history.ts'
-import { type Account, demotionOf, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
+import { type Account, demotionOf, faultsIn, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
 import { lengthOf, type Outage } from '../../history/outages.ts'
 import { within } from '../../history/periods.ts'
 import { sentenceOf, summaryOf } from '../../history/summary.ts'
@@ -126,14 +126,24 @@ function roleOf({ entry, isReaction }: Clause): Link['role'] {
 
 function jsonOf({ nameOf }: History, outage: Outage): TracedOutage {
   const { name, left, reached, began, ended } = outage
-  const { least, most } = lengthOf(outage)
+  const { least, most, unnoticed } = lengthOf(outage)
+  const finite = (ms: number): number | null => (ms === Infinity ? null : ms)
   const end = reached ? { reached: nameOf(reached), ended } : { reached: null, ended: null }
-  return { resource: name, left: nameOf(left), began, ...end, least, most: most === Infinity ? null : most }
+  return {
+    resource: name,
+    left: nameOf(left),
+    began,
+    ...end,
+    least,
+    most: finite(most),
+    mostIfUnnoticed: finite(unnoticed),
+  }
 }
 
-/** A node still lacks its CIB or has a second primary, or the last attempt to fence one has failed, and it has not returned. */
+/** A step is rejected, a node still lacks its CIB or has a second primary, or the last attempt to fence one has failed, and it has not returned. */
 function isUnresolved(history: History, { faults }: Incident): boolean {
   return faults.some(one => {
+    if (one.kind === 'rejection') return true
     if (one.kind === 'state-lost') return one.restored === undefined
     if (one.kind === 'second-primary') return !demotionOf(history, one)
     if (one.kind !== 'fence-call' && (one.kind !== 'fencing' || one.isDone)) return false
@@ -144,6 +154,7 @@ function isUnresolved(history: History, { faults }: Incident): boolean {
 
 /** An incident is over for clients when its last outage ends, even if a disk stays slow. */
 function endText(history: History, incident: Incident, ended: boolean): string {
+  if (faultsIn(incident, 'rejection').length > 0) return 'The traces do not tell, because they are rejected here.'
   const outages = longestFirst(incident)
   const last = outages.length > 0 ? outages.reduce((at, one) => Math.max(at, one.until), 0) : incident.until
   const open = outages.filter(one => !one.reached)
@@ -163,7 +174,7 @@ function kindOf({ faults }: Incident): AnswerKind {
   if (has('lease', 'ticket')) return 'ticket'
   if (has('fencing', 'fence-call')) return 'fencing'
   if (has('action', 'second-primary')) return 'resource'
-  return has('lost', 'halt', 'state-lost', 'traced') ? 'cluster' : faults.length > 0 ? 'host' : 'move'
+  return has('lost', 'halt', 'state-lost', 'traced', 'rejection') ? 'cluster' : faults.length > 0 ? 'host' : 'move'
 }
 
 /** The scheduler's reasons for its fencings, for the first resource of each outage, and for leaving one stopped. */

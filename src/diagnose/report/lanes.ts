@@ -16,7 +16,8 @@ const most = { rows: 4_000, answers: 50, lanes: 32, places: 4 }
 
 /** Lays out a diagnosis chronologically, with each event in the lane of the node that it concerns. */
 export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly string[]): Lanes {
-  const answers = diagnosis.answers.filter(({ severity }) => severity !== 'note').slice(0, most.answers)
+  const incidents = diagnosis.answers.filter(({ severity }) => severity !== 'note')
+  const answers = incidents.slice(0, most.answers)
   const steps = answers.flatMap(({ chain }, answer) =>
     chain.flatMap(({ role, told: [first] }, step) => (first && role !== 'outage' ? { answer, step, role, first } : [])),
   )
@@ -38,7 +39,7 @@ export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly st
     }
   })
   const leftOut = [
-    [diagnosis.answers.length - answers.length, 'further answers are not shown: muster explain --json has them'],
+    [incidents.length - answers.length, 'further answers are not shown: muster explain --json has them'],
     [all.length - shown.length, 'earlier events are not shown: muster explain --json has them'],
     [diagnosis.dropped, 'earlier events were not kept: give a shorter span of the logs to see them'],
   ] as const
