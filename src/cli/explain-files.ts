@@ -1,5 +1,5 @@
 import { shellWord } from '../core/shell.ts'
-import { diagnose } from '../diagnose/diagnosis.ts'
+import { type Diagnosis, diagnose } from '../diagnose/diagnosis.ts'
 import type { FileFacts } from '../diagnose/facts/store.ts'
 import { hasUnnamedFact } from '../diagnose/facts/unnamed.ts'
 import { reportDiagnosis, reportRoutine } from '../diagnose/report/text.ts'
@@ -48,17 +48,45 @@ export function explainFiles(given: readonly string[], options: ExplainOptions):
       files.filter(one => isFolder(one) || isMusterReport(one)),
       nameOf,
     )
-    // An archive that was read in part still has an answer, so its gaps do not change the exit code.
-    let code: number | undefined
-    const explainAll = async (found: readonly string[], sources: InputSources) => {
-      code = await explain(found, files, sources, nameOf, options, traces)
-      return code
-    }
-    const collected = files.filter(isFolder).flatMap(collectedIn)
-    const kinds = ['log', 'status', 'possible-status', 'corosync', 'cib'] as const
-    const refused = await conformSupport([...files, ...collected], explainAll, kinds, traces ? 'check' : 'refuse')
-    return code ?? refused
+    return withFindings(files, nameOf, traces, found => explain(found, options, traces))
   })
+}
+
+/** What the logs, status outputs and configurations among the arguments show together. */
+export interface Findings {
+  readonly incident: Diagnosis
+  /** The problems that the status outputs and configurations have. */
+  readonly now: ReturnType<typeof sortedTroubles>
+  /** The arguments that are logs, and their names. */
+  readonly logs: ReadonlyMap<string, string>
+  readonly statuses: readonly StatusText[]
+  readonly configurations: readonly StatusText[]
+  /** Messages about the parts of archives and logs that were not read. */
+  readonly omitted: readonly string[]
+  readonly isAllRead: boolean
+  readonly isPartial: boolean
+}
+
+type Traces = Pick<TraceAnswer, 'account' | 'verdicts'>
+
+/** Reads files, folders and archives for `explain` and `show`. Returns the exit code of `use`, or that of a refusal. */
+export async function withFindings(
+  files: readonly string[],
+  nameOf: (file: string) => string,
+  traces: Traces | undefined,
+  use: (findings: Findings) => number | Promise<number>,
+): Promise<number> {
+  // An archive that was read in part still has an answer, so its gaps do not change the exit code.
+  let code: number | undefined
+  const readAll = async (found: readonly string[], sources: InputSources, gaps: readonly string[]): Promise<number> => {
+    const findings = await findingsOf(found, files, sources, nameOf, [...gaps], traces)
+    code = typeof findings === 'string' ? refuse(findings) : await use(findings)
+    return code
+  }
+  const collected = files.filter(isFolder).flatMap(collectedIn)
+  const kinds = ['log', 'status', 'possible-status', 'corosync', 'cib'] as const
+  const refused = await conformSupport([...files, ...collected], readAll, kinds, traces ? 'check' : 'refuse')
+  return code ?? refused
 }
 
 /** The checker is loaded only if there are traces. */
@@ -73,14 +101,14 @@ async function tracesIn(
   })
 }
 
-async function explain(
+async function findingsOf(
   files: readonly string[],
   named: readonly string[],
   sources: InputSources,
   nameOf: (file: string) => string,
-  options: ExplainOptions,
-  traces: TraceAnswer | undefined,
-): Promise<number> {
+  omitted: string[],
+  traces: Traces | undefined,
+): Promise<Findings | string> {
   const logs: string[] = []
   const outputs: StatusText[] = []
   const configurations: StatusText[] = []
@@ -109,8 +137,8 @@ async function explain(
       process.stderr.write(`muster: ${nameOf(file)} was not read: it ${unreadBecause(file)}\n`)
   }
   const idle: FileFacts[] = []
-  const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, [], 'separately', idle)
-  if (typeof tellers === 'string') return refuse(tellers)
+  const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, omitted, 'separately', idle)
+  if (typeof tellers === 'string') return tellers
   const statuses = traces?.account ? withoutOtherSites(outputs, traces.account) : outputs
   const troubles = troublesIn(statuses)
   const placements = await placementsOf([...stoppedIn(troubles), ...unplaceableIn(tellers)], cibs, nameOf)
@@ -120,14 +148,20 @@ async function explain(
     sources,
   )
   const now = sortedTroubles([...withPlacements(troubles, placements), ...constraintTroubles(configurations)])
-  const [configuration] = logs.length + statuses.length === 0 ? configurations : []
-  const names = [...statuses.map(({ file }) => file), ...logs.map(one => nameOf(logFileOf(one).file))]
+  const logNames = new Map(logs.map(one => [one, nameOf(logFileOf(one).file)]))
+  return { incident, now, logs: logNames, statuses, configurations, omitted, isAllRead, isPartial }
+}
+
+function explain(findings: Findings, options: ExplainOptions, traces: TraceAnswer | undefined): number {
+  const { incident, now, logs, statuses, configurations, isAllRead, isPartial } = findings
+  const [configuration] = logs.size + statuses.length === 0 ? configurations : []
+  const names = [...statuses.map(({ file }) => file), ...logs.values()]
   const found =
     configuration && now.length === 0
       ? ''
       : reportDiagnosis(incident, options.verbose === true, { files: names, isPartial, warnings: traces?.warnings }) +
         placementText(statuses)
-  const isRoutine = found === '' && isAllRead && logs.some(one => hasLogLines(logFileOf(one).file))
+  const isRoutine = found === '' && isAllRead && logs.keys().some(one => hasLogLines(logFileOf(one).file))
   const report = isRoutine ? reportRoutine() : found
   const text = configuration
     ? report + configurationHint(configuration.file)

@@ -1,6 +1,8 @@
+import { stripVTControlCharacters } from 'node:util'
 import { noEvents } from '../../conformance/checker/traces/judgement.ts'
+import { report } from '../../conformance/checker/traces/report.ts'
 import { counted, listed } from '../core/lists.ts'
-import { diagnose } from '../diagnose/diagnosis.ts'
+import { type Diagnosis, diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
 import { draw, viewerParts } from '../explore-runner/reports.ts'
 import type { Machine } from '../history/entries.ts'
@@ -11,9 +13,9 @@ import { lacksText } from '../history/words.ts'
 import { count } from '../report/check-text.ts'
 import { Excerpt, type ExcerptOptions } from '../report/excerpt.ts'
 import { lanesHtml } from '../report/lanes.ts'
-import type { Story } from '../report/story.ts'
+import type { Story, StoryStep } from '../report/story.ts'
 import { type Mark, storyOfExcerpt } from '../report/story-of-excerpt.ts'
-import { type Rejected, tracksOf } from '../report/tracks/of-history.ts'
+import { tracksOf } from '../report/tracks/of-history.ts'
 import { utcText } from '../trace/rechecks.ts'
 import type { Recording } from './conform/recordings.ts'
 import type { Verdict } from './conform/stored.ts'
@@ -25,24 +27,32 @@ export interface Drawing {
   readonly file?: string
 }
 
-export interface ReplayOptions extends ExcerptOptions, HistoryOptions {
+export interface ReplayOptions extends ExcerptOptions, HistoryOptions, Pick<Additions, 'recorded'> {
   readonly recording?: string
   /** Replaces the paths of unpacked files in a text by their names in the archive. */
   readonly named?: (text: string) => string
+}
+
+/** What a page shows beside the replay. */
+interface Additions {
+  /** The diagnosis of the traces together with logs. */
+  readonly incident?: Diagnosis | undefined
   readonly unread?: readonly string[]
   /** The steps of full traces. They stand in for a replay that is rejected or too long. */
-  readonly recorded?: Story
+  readonly recorded?: Story | undefined
 }
+
+/** `first` is the recording for the formats that show only one. */
+type Replay = Replayed<Excerpt> & { readonly first: string }
 
 const warn = (text: string): void => void process.stderr.write(`muster: ${text}\n`)
 
-/** Replays traces for drawings, since a store has only the inputs of its steps. Returns their texts, or why there is nothing to draw. */
-export async function drawReplay(
-  title: string,
+/** Replays traces for drawings, since a store has only the inputs of its steps. Returns a text if there is nothing to draw. */
+export async function replayFor(
   given: readonly Recording[],
   drawn: readonly Drawing[],
   options: ReplayOptions,
-): Promise<string[] | string> {
+): Promise<Replay | string> {
   const all = ringsApart(given)
   const names = all.map(one => one.name)
   const first = all.find(one => one.name === (options.recording ?? names[0]))
@@ -56,43 +66,68 @@ export async function drawReplay(
   const notes = replayed.verdicts.flatMap(one => notesOf(one, replayed.followers.get(one.recording)))
   if (replayed.followers.size === 0) return notes[0] ?? noEvents
   if (!options.recorded) for (const note of notes) warn(note)
-  const texts: string[] = []
-  for (const { format } of drawn)
-    texts.push(
-      format === 'html' ? await pageOf(title, replayed, options) : draw(format, storyOf(title, first.name, replayed)),
-    )
-  return texts
+  return { ...replayed, first: first.name }
+}
+
+export function drawReplay(title: string, replay: Replay, drawn: readonly Drawing[], additions: Additions): string[] {
+  return drawn.map(({ format }) =>
+    format === 'html'
+      ? pageOf(title, replay, additions)
+      : draw(format, additions.recorded ?? storyOf(title, replay.first, replay)),
+  )
 }
 
 /** The page of a replay: its verdict, its timeline, the diagnosis, and the sequence diagram of each recording. */
-export async function pageOf(
+export function pageOf(
   title: string,
   replayed: Replayed<Excerpt>,
-  { recorded, unread = [] }: ReplayOptions = {},
-): Promise<string> {
+  { recorded, unread = [], incident = diagnose([], {}, [], replayed.account) }: Additions = {},
+): string {
   const { account, verdicts, followers } = replayed
-  const { history } = account
   const diagrams = [...followers].map(([recording, [excerpt]]) => {
     const isReplayed = verdicts.every(one => one.judgement === 'accepted') && excerpt?.cutAt === undefined
     const story = recorded && !isReplayed ? recorded : storyOf(`Recording ${recording}`, recording, replayed, 'named')
     const [from = 0, until = 0] = [story.steps[0]?.time, story.steps.at(-1)?.time]
-    return { recording, from, until, page: draw('html', story) }
+    return { recording, from, until, page: draw('html', withRejections(story, account.history, recording)) }
   })
   const worst =
     verdicts.find(one => one.judgement === 'rejected') ?? verdicts.find(one => one.judgement === 'undetermined')
   const verdict = {
     judgement: worst?.judgement ?? 'accepted',
     text: verdictText(account, verdicts, worst),
+    details: worst?.judgement === 'rejected' ? rejectionText(worst) : undefined,
     warnings: warningsOf(account, verdicts),
   }
-  const chart = { verdict, diagrams, tracks: tracksOf(account, rejectedOf(history, worst)) }
+  const chart = { verdict, diagrams, tracks: tracksOf(account) }
   const { from } = chart.tracks
   const cut =
     from > account.from
       ? [`The timeline is full, and begins at ${utcText(from)}: --until selects an earlier time.`]
       : []
-  const lanes = lanesOf(title, diagnose([], {}, [], account), [...unread, ...cut])
-  return lanesHtml({ ...lanes, chart }, viewerParts('lanes'))
+  return lanesHtml({ ...lanesOf(title, incident, [...unread, ...cut]), chart }, viewerParts('lanes'))
+}
+
+/** The lines of `muster conform` about the rejected step. A value may be a CIB in clear. */
+function rejectionText(verdict: Verdict): string {
+  const [lines = ''] = stripVTControlCharacters(report(verdict)).split('\n  accepted before it')
+  return lines.replace(/<[a-z?].*/g, '…').trimEnd()
+}
+
+/** Marks the steps that the checker has rejected. Each start of a node numbers its events from 0, so the nearest one is meant. */
+function withRejections(story: Story, history: History, recording: string): Story {
+  const marked = [...history.all('rejection'), ...history.all('halt')].flatMap(({ by, index, at, why }) => {
+    const machine = history.machine(by)
+    const isIt = (one: StoryStep): boolean =>
+      machine.recording === recording && one.event === index && story.nodes[one.at ?? -1] === machine.id
+    const distance = ({ time = at }: StoryStep): number => Math.abs(time - at)
+    const [step] = story.steps.filter(isIt).sort((a, b) => distance(a) - distance(b))
+    if (!step) return []
+    // No arrow stands for a message whose send no trace has.
+    const { takes, ...rest } = step
+    return [[step, { ...rest, ...(takes && takes.sent >= 0 && { takes }), rejection: why }] as const]
+  })
+  const replaced = new Map(marked)
+  return { ...story, steps: story.steps.map(one => replaced.get(one) ?? one) }
 }
 
 function verdictText(account: Account, verdicts: readonly Verdict[], worst: Verdict | undefined): string {
@@ -104,7 +139,7 @@ function judgementText({ history, from }: Account, verdicts: readonly Verdict[],
   if (worst?.judgement === 'undetermined')
     return `The recording ${worst.recording} has no verdict: ${worst.reasons.join('; ')}.`
   if (worst?.judgement === 'rejected')
-    return `The recording ${worst.recording} departs from the specs at ${utcText(worst.rejection.time)}, and muster conform gives the details.`
+    return `The recording ${worst.recording} departs from the specs at ${utcText(worst.rejection.time)}.`
   const isChecked = ({ recording, id }: Machine): boolean =>
     verdicts.some(one => one.recording === recording && one.nodes.includes(id))
   const traced = [...new Set(history.machines.filter(isChecked).map(one => history.nameOf(one.key)))]
@@ -116,19 +151,6 @@ function judgementText({ history, from }: Account, verdicts: readonly Verdict[],
   const gaps = history.all('gap').filter(one => one.until >= from).length
   const missing = gaps > 0 ? `; the traces have ${counted(gaps, 'gap')}` : ''
   return `All ${count(events)} recorded steps of ${listed(traced, 7)} follow the specs, and ${counted(properties, 'property', 'properties')} held${missing}.`
-}
-
-function rejectedOf(history: History, verdict: Verdict | undefined): Rejected | undefined {
-  if (verdict?.judgement !== 'rejected') return undefined
-  const { node, time, why } = verdict.rejection
-  const by = history.machines.find(one => one.recording === verdict.recording && one.id === node)?.key
-  // The history has the same moment on the common time base.
-  const [entry] = [...history.all('rejection', by), ...history.all('halt', by)].sort((a, b) => a.at - b.at)
-  return {
-    at: by && entry ? entry.at : time,
-    by,
-    text: `a step${by ? ` of ${history.nameOf(by)}` : ''} was rejected: ${why.length > 200 ? `${why.slice(0, 200)}…` : why}`,
-  }
 }
 
 /** `named` nodes have the names that the operator knows, and not their ids. */
@@ -177,11 +199,12 @@ function marksOf(history: History, key: string): Mark[] {
       },
     ]
   })
-  const rejected = rejections.map(({ kind, at, why }) => ({
+  const rejected = rejections.map(({ kind, at, index, why }) => ({
     node,
+    event: index,
     time: at,
     isDown: kind === 'halt',
-    text: `the trace is rejected here: ${why.slice(0, 400)}`,
+    text: why.slice(0, 400),
   }))
   return [...ends.filter(end => !rejections.some(one => Math.abs(one.at - end.time) < 2000)), ...rejected].sort(
     (a, b) => a.time - b.time,

@@ -1,12 +1,12 @@
+import { exitCodes } from '../../conformance/checker/traces/judgement.ts'
 import { merge } from '../../conformance/checker/traces/merge.ts'
 import { chainsOf, firstHeaderOf } from '../../conformance/checker/traces/segments.ts'
-import { diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
 import { pictureOf } from '../diagnose/report/picture.ts'
 import { draw, drawings, parseReportRequest, viewerParts, writeOutput } from '../explore-runner/reports.ts'
 import { isArchive, isFolder } from '../formats/input/archive.ts'
 import { isPlainTrace, notTrace, recordingKind } from '../formats/input/detect.ts'
-import { withFiles } from '../formats/input/files.ts'
+import { statsOf, withFiles } from '../formats/input/files.ts'
 import { inputName } from '../formats/input/series.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
 import { lanesHtml } from '../report/lanes.ts'
@@ -14,11 +14,11 @@ import type { Story } from '../report/story.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
 import { daemonStacks } from '../spec-loader/daemons.ts'
 import { compactVersion, type Event, type Header } from '../trace/format.ts'
-import { type Recording, type Stored, withRecordings } from './conform/recordings.ts'
-import { type InputSources, withReplays } from './conform/replays.ts'
-import { conformSupport } from './conform/support.ts'
+import { parseSegmentName } from '../trace/segments.ts'
+import { type Stored, withRecordings } from './conform/recordings.ts'
+import { type Findings, withFindings } from './explain-files.ts'
 import { type OutputOptions, printResult } from './shared/output.ts'
-import { logFileOf, readLogSources } from './shared/read-logs.ts'
+import { logFileOf } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 import { hasWindow, isReversed, onlyTraces } from './shared/window.ts'
@@ -39,57 +39,62 @@ export async function run(files: readonly string[], options: ShowOptions & Outpu
       return misuse
     }
   const drawn = wanted.flatMap(one => (one ? [{ ...one, format: one.format as Drawing['format'] }] : []))
-  const written = drawn.flatMap(one => one.file ?? [])
-  if (options.json && written.length < drawn.length)
+  const outputs = drawn.flatMap(one => one.file ?? [])
+  if (options.json && outputs.length < drawn.length)
     return refuse('--json needs standard output, so give each report a file')
   if (isReversed(options)) return refuse('--since is after --until')
-  const code = await withFiles(files, (given, nameOf) =>
-    options.logs
+  const code = await withFiles(files, async (given, nameOf) => {
+    const missing = given.find(one => !statsOf(logFileOf(one).file))
+    if (missing !== undefined) return refuse(`${missing} cannot be read`)
+    return options.logs
       ? showFiles(given, drawn, { title, nameOf }, options)
       : withRecordings(given, nameOf, stored =>
           stored.recordings.length > 0
-            ? showStored(stored, drawn, title, options)
+            ? showStored(stored, given, drawn, { title, nameOf }, options)
             : showFiles(given, drawn, { title, nameOf }, options),
-        ),
-  )
+        )
+  })
   if (code === 0 && drawn.length === 0) process.stderr.write('muster: nothing was drawn: add --report html=FILE\n')
-  if (code === 0) printResult(options, { changed: written.length > 0, files: written }, '')
+  if (code !== misuse) printResult(options, { changed: outputs.length > 0, files: outputs }, '')
   return code
 }
 
 interface Source {
   readonly title: string
   readonly nameOf: (file: string) => string
-  /** Messages about the parts of an archive that could not be read. */
-  readonly gaps: readonly string[]
-  readonly sources: InputSources
 }
 
 async function showStored(
   stored: Stored,
+  given: readonly string[],
   drawn: readonly Drawing[],
-  title: string,
+  { title, nameOf }: Source,
   options: ShowOptions,
 ): Promise<number> {
-  const { recordings, others, omissions, unread } = stored
-  if (others.length > 0) return refuse(`${others[0]} has no trace store: draw it separately`)
+  const { recordings, others, omissions, unread, named } = stored
+  // Logs cannot be cut to a window, and belong to no single recording.
+  const isWhole = !hasWindow(options) && options.recording === undefined
+  if (others.length > 0 && !isWhole)
+    return refuse(`${nameOf(others[0] as string)} has no trace store: draw it separately`)
   for (const line of [...omissions, ...unread]) process.stderr.write(`muster: ${line}\n`)
   const heading = title.length > 100 ? `${recordings.flatMap(one => one.files).length} segments` : title
-  return await showReplay(recordings, drawn, heading, {
-    ...options,
-    named: stored.named,
-    unread: [...omissions, ...unread],
-  })
+  const { replayFor, drawReplay } = await import('./show-replay.ts')
+  const replay = await replayFor(recordings, drawn, { ...options, named })
+  if (typeof replay === 'string') return refuse(replay)
+  const write = ({ incident, omitted = [] }: Partial<Findings> = {}): number =>
+    written(drawn, drawReplay(heading, replay, drawn, { incident, unread: [...omissions, ...unread, ...omitted] }))
+  const hasLogs = isWhole && drawn.some(one => one.format === 'html')
+  return hasLogs
+    ? await withFindings(
+        given.filter(one => !parseSegmentName(one)),
+        nameOf,
+        replay,
+        write,
+      )
+    : write()
 }
 
-async function showReplay(
-  recordings: readonly Recording[],
-  drawn: readonly Drawing[],
-  title: string,
-  options: ReplayOptions,
-): Promise<number> {
-  const texts = await (await import('./show-replay.ts')).drawReplay(title, recordings, drawn, options)
-  if (typeof texts === 'string') return refuse(texts)
+function written(drawn: readonly Drawing[], texts: readonly string[]): number {
   for (const [i, text] of texts.entries()) writeOutput(drawn[i]?.file, text)
   return 0
 }
@@ -97,57 +102,62 @@ async function showReplay(
 async function showFiles(
   given: readonly string[],
   drawn: readonly Drawing[],
-  { title, nameOf }: Pick<Source, 'title' | 'nameOf'>,
+  source: Source,
   options: ShowOptions,
 ): Promise<number> {
   if (options.recording !== undefined || options.allSteps)
     return refuse('--recording and --all-steps apply only to trace stores')
   const recordings = given.filter(one => inputName(one) === undefined)
   if (recordings.length === 0) return refuse('pe-input files are drawn with the log that names them: give that too')
-  if (recordings.some(one => isFolder(one) || isArchive(one)))
-    return hasWindow(options)
-      ? refuse(onlyTraces)
-      : await conformSupport(given, (logs, sources, gaps) => showLogs(logs, drawn, { title, nameOf, gaps, sources }))
-  const plain = recordings.find(isPlainTrace)
+  const files = recordings.filter(one => !isFolder(one) && !isArchive(one) && logFileOf(one).node === undefined)
+  const plain = files.find(isPlainTrace)
   if (plain !== undefined)
-    return refuse(`${nameOf(plain)} is a plain trace, which cannot be drawn: check it with muster conform`)
-  const sources = { files: given.filter(one => !recordings.includes(one)), reports: [] }
-  if (recordings.map(logFileOf).every(({ file, node }) => node !== undefined || recordingKind(file) === 'log'))
-    return hasWindow(options)
-      ? refuse(onlyTraces)
-      : await showLogs(recordings, drawn, { title, nameOf, gaps: [], sources })
-  if (options.logs) return refuse('--logs does not apply to traces')
-  const headers = recordings.map(one => firstHeaderOf([one]))
-  const run = [{ name: 'node', files: recordings }]
-  if (hasWindow(options) || headers.some(one => one?.version === compactVersion))
-    return await showReplay(run, drawn, title, { ...options, allSteps: true })
-  const recorded = recordedStory(recordings, title, nameOf)
-  if (typeof recorded === 'number') return recorded
-  // Only Muster's daemons have a history. A full trace can be drawn even if it cannot be replayed.
-  const hasHistory =
-    headers.every(one => daemonStacks.includes(one?.stack ?? '')) && drawn.some(one => one.format === 'html')
-  const replay = hasHistory && (await import('./show-replay.ts'))
-  const pages =
-    replay && (await replay.drawReplay(title, run, [{ format: 'html' }], { ...options, allSteps: true, recorded }))
-  for (const { format, file } of drawn)
-    writeOutput(file, (format === 'html' && Array.isArray(pages) && pages[0]) || draw(format, recorded))
-  return 0
+    return refuse(`${source.nameOf(plain)} is a plain trace, which cannot be drawn: check it with muster conform`)
+  if (files.some(one => recordingKind(one) === 'trace' && notTrace(one) === undefined))
+    return options.logs
+      ? refuse('--logs does not apply to traces')
+      : await showTraces(recordings, drawn, source, options)
+  if (hasWindow(options)) return refuse(onlyTraces)
+  return await withFindings(given, source.nameOf, undefined, ({ incident, logs, statuses, omitted }) => {
+    const [first] = files
+    if (logs.size + statuses.length + incident.answers.length === 0)
+      return refuse(first ? `${source.nameOf(first)} is ${notTrace(first)}` : `${source.title} has no log or status`)
+    const heading = logs.size > 3 && source.title.length > 100 ? `${logs.size} logs` : source.title
+    const page = (): string => lanesHtml(lanesOf(heading, incident, omitted), viewerParts('lanes'))
+    return written(
+      drawn,
+      drawn.map(({ format }) => (format === 'html' ? page() : draw(format, pictureOf(source.title, incident)))),
+    )
+  })
 }
 
-async function showLogs(
+/** A full trace can be drawn even if it cannot be replayed. */
+async function showTraces(
   files: readonly string[],
   drawn: readonly Drawing[],
-  { title, nameOf, gaps, sources }: Source,
+  { title, nameOf }: Source,
+  options: ShowOptions,
 ): Promise<number> {
-  const unread = [...gaps]
-  const logSources = await readLogSources(files.map(logFileOf), undefined, nameOf, unread)
-  if (typeof logSources === 'string') return refuse(logSources)
-  const incident = await withReplays(diagnose(logSources), logSources, sources)
-  const heading = files.length > 3 && title.length > 100 ? `${files.length} logs` : title
-  for (const { format, file } of drawn)
-    if (format === 'html') writeOutput(file, lanesHtml(lanesOf(heading, incident, unread), viewerParts('lanes')))
-    else writeOutput(file, draw(format, pictureOf(title, incident)))
-  return 0
+  const headers = files.map(one => firstHeaderOf([one]))
+  const needsReplay = hasWindow(options) || headers.some(one => one?.version === compactVersion)
+  const recorded = needsReplay ? undefined : recordedStory(files, title, nameOf)
+  if (typeof recorded === 'number') return recorded
+  const drawRecorded = (story: Story, remark: string): number =>
+    written(
+      drawn,
+      drawn.map(({ format }) => draw(format, { ...story, remarks: [remark] })),
+    )
+  // Only Muster's daemons have a history.
+  const hasHistory =
+    headers.every(one => daemonStacks.includes(one?.stack ?? '')) && drawn.some(one => one.format === 'html')
+  if (recorded && !hasHistory) return drawRecorded(recorded, 'These steps were not checked: muster conform does that.')
+  const { replayFor, drawReplay } = await import('./show-replay.ts')
+  const replay = await replayFor([{ name: 'node', files }], drawn, { ...options, allSteps: true, recorded })
+  if (typeof replay !== 'string') return written(drawn, drawReplay(title, replay, drawn, { recorded }))
+  if (!recorded) return refuse(replay)
+  process.stderr.write(`muster: ${replay}\n`)
+  drawRecorded(recorded, `These steps have no verdict, because ${replay}.`)
+  return exitCodes.undetermined
 }
 
 /** The steps of full traces as they were recorded, or an exit code. */

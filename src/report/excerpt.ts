@@ -61,6 +61,8 @@ export class Excerpt {
   readonly #options: ExcerptOptions
   readonly #lanes = new Map<NodeId, Lane>()
   #kept = new Set<Excerpted>()
+  /** A replay that is rejected ends with that step. */
+  #last: Excerpted | undefined
 
   constructor(options: ExcerptOptions) {
     this.#options = options
@@ -76,6 +78,7 @@ export class Excerpt {
     lane.stretch = step.stretch
     const own: Excerpted = { order: this.total++, step }
     const [sender, kind] = [this.#arrived(step), kindOf(step)]
+    this.#last = own
     if (!lane.seen.has(kind)) {
       lane.seen.add(kind)
       own.sender = sender
@@ -88,6 +91,7 @@ export class Excerpt {
   steps(): Excerpted[] {
     for (const { links } of this.#lanes.values())
       for (const link of links.values()) this.#expire(link, Number.POSITIVE_INFINITY)
+    if (this.#last) this.#kept.add(this.#last)
     return [...this.#kept].sort((a, b) => a.order - b.order)
   }
 

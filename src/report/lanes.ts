@@ -62,13 +62,11 @@ export function lanesHtml(given: Lanes, parts: ViewerParts): string {
       ? ''
       : `<h2>${heading}</h2><ul>${all.map(one => `<li>${xml(one.text)} ${cite(one)}</li>`).join('')}</ul>`
   const [first, ...others] = answers.map((one, i) => answerHtml(one, i, cite, folder))
-  // The chart of traces comes first, since its sentence is the answer. That of logs follows their answers.
-  const [above, below] = chart?.verdict
-    ? [summaryHtml(chart) + chartHtml(chart), '']
-    : ['', chart ? chartHtml(chart) : '']
+  const above = chart ? summaryHtml(chart) + chartHtml(chart) : ''
+  const isOfTraces = chart?.verdict !== undefined
   const diagram = chart?.diagrams?.length ? '<button id="diagram" type="button">sequence diagram</button>' : ''
   const links = above && `<a href="#answers">diagnosis</a><a href="#timeline">events</a>${diagram}`
-  const none = `No incident was recognised in these ${above ? 'traces' : 'logs'}. Those of the other nodes may have one.`
+  const none = `No incident was recognised in these ${isOfTraces ? 'traces' : 'files'}. Those of the other nodes may have one.`
   const body = `<header><h1>${xml(title)}</h1><nav>${links}<button id="theme" type="button">light / dark</button></nav></header>
 ${above}
 <section id="answers">${above && '<h2>Diagnosis</h2>'}
@@ -77,13 +75,12 @@ ${others.length === 0 ? '' : `<details id="others"${others.length < 4 ? ' open' 
 ${list('What to check', advice)}
 ${notes.length === 0 ? '' : `<h2>Left out</h2><ul id="notes">${notes.map(one => `<li>${xml(one)}</li>`).join('')}</ul>`}
 </section>
-${below}
 <section id="timeline">
 <div id="tools"><h2>Events</h2>
 <label>search <input id="search" type="search" autocomplete="off"></label>
 <label${answers.length === 0 ? ' hidden' : ''}><input id="chains" type="checkbox"> chains only</label>
 <span id="count" role="status"></span>
-<span class="soft">Each event is under the node it is about${above ? '' : ", by its writer's clock"}.${folder === '' ? '' : ` Files are in <code>${xml(folder)}</code>`}</span></div>
+<span class="soft">Each event is under the node it is about${isOfTraces ? '' : ", by its writer's clock"}.${folder === '' ? '' : ` Files are in <code>${xml(folder)}</code>`}</span></div>
 <div id="scroll" tabindex="0" aria-label="events" style="--lanes: ${Math.max(1, given.lanes.length)}"><div id="rows">
 <div id="heads"><span>time</span>${given.lanes.map(one => `<b>${xml(one)}</b>`).join('')}</div>
 ${rowsHtml(given, cite)}

@@ -13,6 +13,8 @@ export interface Mark {
   readonly time: number
   readonly text: string
   readonly isDown: boolean
+  /** The number of the event, if the checker has rejected it. It stands for a step that could not be replayed. */
+  readonly event?: number
 }
 
 export interface Setting {
@@ -42,7 +44,16 @@ export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): St
   const hidesCib = machines.some(one => /^(?:ControllerWords|RemoteExecutor)$/.test(one.name))
   const printing: Printing = { machines, hidesCib }
   const print = (value: Named): string => namedText(value, printing, longestText)
-  const marks = setting.marks.filter(one => nodes.includes(one.node) && one.time >= (kept[0]?.step.time ?? 0))
+  const isReplayed = (mark: Mark): boolean =>
+    kept.some(
+      ({ step }) => step.node.self === mark.node && step.index === mark.event && Math.abs(step.time - mark.time) < 1000,
+    )
+  const marks = setting.marks.filter(
+    one =>
+      nodes.includes(one.node) &&
+      one.time >= (kept[0]?.step.time ?? 0) &&
+      (one.event === undefined || !isReplayed(one)),
+  )
   const pending = marks.sort((a, b) => b.time - a.time)
   const [steps, rows, pictured] = [
     [] as StoryStep[],
@@ -74,7 +85,10 @@ export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): St
         fields: {},
         partial: true,
       }
-      row(mark.node, mark.time, mark.isDown ? 'crash' : 'gap', mark.text, { pictures: [picture] })
+      row(mark.node, mark.time, mark.isDown ? 'crash' : 'gap', mark.text, {
+        pictures: [picture],
+        ...(mark.event !== undefined && { event: mark.event }),
+      })
       pictured.delete(mark.node)
     }
   }
@@ -93,6 +107,7 @@ export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): St
     rows.set(one, steps.length)
     const text = textOf(step, printing, setting.nameOf ?? String)
     row(node.self, time, kindOf(step), text, {
+      event: step.index,
       sends,
       ...pictureOf(step, at, pictured, printing),
       ...(takes && { takes }),

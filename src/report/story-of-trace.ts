@@ -33,6 +33,7 @@ export function storyOfTrace(title: string, headers: readonly Header[], events: 
       at,
       text: `node ${event.node}: ${inputText(event)}`,
       time: event.time,
+      event: event.index,
       changes: changesOf(before, after),
       sends,
       network: '',

@@ -69,6 +69,8 @@ const scenarios: Readonly<Record<string, (page: Page, check: Check) => Promise<v
   'a counterexample opens on its violation': async (page, check) => {
     check('the last step', await page.chosen(), '5000')
     check('no node is folded', await page.count('#step details:not([open])'), 0)
+    await page.evaluate(`location.hash = 'step=7'`)
+    await page.until(`document.querySelector('#step h2').textContent.startsWith('7. ')`)
   },
   'only what can be seen is drawn': async (page, check) => {
     const rows = await page.count('svg .row')

@@ -118,6 +118,8 @@ export const timelineScenarios: readonly Scenario[] = [
       await page.press('/')
       await page.type('web')
       check('the filter leaves one track', await page.text('#names'), 'Resourcesweb')
+      await page.type('x')
+      check('or says that it leaves none', await page.text('#empty:not([hidden])'), 'No name contains "webx".')
     },
   },
   {
@@ -165,8 +167,35 @@ export const timelineScenarios: readonly Scenario[] = [
     page: 'rejected',
     play: async (page, check) => {
       check('the verdict', (await page.text('#verdict b')).trim(), '✕ rejected')
-      check('the sentence', /^At \S+ a step of node \d was rejected: /.test(await page.text('#incident')), true)
-      check('its flag', await page.text('.flag span'), 'the rejected step')
+      const sentence = /event 106 of node 1 was rejected by the property oneQuorate: separate partitions had quorum/
+      check('the sentence', sentence.test(await page.text('#incident')), true)
+      await page.click('#details tr:has-text("rejected") .to-steps')
+      await page.until(isDiagramOpen)
+      const marked = `[...${diagram}.querySelectorAll('.row:is(.rejected, .chosen)')].map(one => [one.id, one.classList.length])`
+      check('one row is marked and chosen', await page.evaluate(marked), [['step-198', 3]])
+    },
+  },
+  {
+    name: 'a phone shows the times, the flags at their lines, and the details of a selection',
+    page: 'failovers',
+    play: async (page, check) => {
+      await page.resize(420)
+      await page.until('innerWidth === 420')
+      await page.press('p')
+      check('the labels of the axis', (await page.count('#axis text')) >= 2, true)
+      check('overlapping labels', await page.evaluate(overlapsOf(labels)), 0)
+      const apart = `[...document.querySelectorAll('.flag')].filter(flag => {
+        const [own, pole] = [flag, flag.previousSibling].map(one => one.getBoundingClientRect())
+        return Math.min(Math.abs(own.left - pole.left), Math.abs(own.right - pole.left)) > 2
+      }).length`
+      check('flags away from their lines', await page.evaluate(apart), 0)
+      await page.press('ArrowRight')
+      const box = `document.querySelector('#details h2').getBoundingClientRect()`
+      check(
+        'the details are in the window',
+        await page.evaluate(`${box}.top >= 0 && ${box}.bottom <= innerHeight`),
+        true,
+      )
     },
   },
 ]

@@ -90,7 +90,7 @@ async function checkTraces(
     told,
     ...(timedOut && bad && !rejected && { timedOut: true }),
   }
-  return { part, html: await pageOf('The tour of Muster: two sites on one machine', replayed) }
+  return { part, html: pageOf('The tour of Muster: two sites on one machine', replayed) }
 }
 
 function summary(parts: readonly Part[], page: string | undefined): string {

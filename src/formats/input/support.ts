@@ -56,7 +56,7 @@ export function collectedIn(folder: string): string[] {
   if (top.length > mostCollected) return []
   const all = [...top, ...top.filter(one => one.isDirectory()).flatMap(one => entriesOf(path.join(folder, one.name)))]
   const isCollected = (name: string) =>
-    /dmesg|drbd|status|syslog/i.test(name) && /^[\w-]+(?:\.(?:log|txt))?$/.test(name)
+    /^\w[\w.-]*\.(?:log|txt)$/.test(name) || (/dmesg|drbd|status|syslog/i.test(name) && /^[\w-]+$/.test(name))
   const files = all.filter(one => one.isFile() && isCollected(one.name) && !supportKind(one.name))
   return all.length > mostCollected ? [] : files.map(one => path.join(one.parentPath, one.name)).sort()
 }

@@ -1,7 +1,7 @@
 import type { StepLink } from '../tracks/tracks.ts'
 import { by, make } from './dom.ts'
 
-type Viewer = Window & { readonly showStep?: (time: number, node: number) => void }
+type Viewer = Window & { readonly showStep?: (link: StepLink) => void }
 
 const packed = new Map(
   [...document.querySelectorAll<HTMLElement>('script.diagram')].map(one => [one.dataset.recording ?? '', one]),
@@ -38,7 +38,7 @@ export async function openDiagram(link: StepLink): Promise<void> {
     })
   }
   frame.contentDocument?.documentElement.setAttribute('data-theme', document.documentElement.dataset.theme ?? '')
-  ;(frame.contentWindow as Viewer).showStep?.(link.at, link.node)
+  ;(frame.contentWindow as Viewer).showStep?.(link)
   frame.ariaBusy = 'false'
 }
 

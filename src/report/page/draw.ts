@@ -108,8 +108,10 @@ export function drawFlags(
     if (at < frame.from || at > frame.until) return []
     const dated = latest === undefined ? text : `after this, ${text}`
     const brief = dated.replace(/ \((?![^)]*\) (?:lost|took|gave)).*/, '').slice(0, 90)
-    const [x, width] = [frame.x(at), Math.min(widthOf(brief) + 32, frame.width)]
-    const left = x + width > frame.width ? Math.max(0, x - width) : x
+    // A flag always touches its line, so a text that fits on neither side is cut.
+    const x = frame.x(at)
+    const width = Math.min(widthOf(brief) + 32, Math.max(x, frame.width - x))
+    const left = x + width > frame.width + 0.5 ? x - width : x
     const free = ends.findIndex(end => end + 4 <= left)
     const line = free < 0 ? ends.length : free
     ends[line] = left + width

@@ -1,6 +1,6 @@
 /* The script of a page's timeline. The build bundles it with d3's modules for scales, axes and zooming. */
 import { axisTop } from 'd3-axis'
-import { scaleUtc } from 'd3-scale'
+import { type ScaleTime, scaleUtc } from 'd3-scale'
 import { select } from 'd3-selection'
 import { type ZoomTransform, zoom, zoomIdentity } from 'd3-zoom'
 import type { Bar, Mark, Span, Track, Tracks } from '../tracks/tracks.ts'
@@ -87,10 +87,24 @@ function layOut(): void {
   const toggle = (track: Track): void => {
     if (!opened.delete(track)) opened.add(track)
     layOut()
+    by('names').children[rows.findIndex(row => row.track === track)]?.querySelector('button')?.focus()
   }
   by('names').replaceChildren(...rows.map(row => nameOf(row, toggle)))
+  by('empty').hidden = rows.length > 0
+  by('empty').textContent = `No name contains "${words.join('" or "')}".`
   placed(by('board'), { height: rows.reduce((sum, row) => sum + row.height, 0) })
   draw()
+}
+
+/** The roundest times of which at least two fit, with room for their labels. */
+function ticksOf(scale: ScaleTime<number, number>, width: number): Date[] {
+  let ticks: Date[] = []
+  for (let count = Math.max(2, width / 150); ticks.length < 2 && count < 40; count *= 1.5) {
+    ticks = []
+    for (const one of scale.ticks(count).filter(at => scale(at) > 38 && scale(at) < width - 38))
+      if (ticks.length === 0 || scale(one) - scale(ticks.at(-1) as Date) >= 76) ticks.push(one)
+  }
+  return ticks
 }
 
 function draw(): void {
@@ -99,9 +113,7 @@ function draw(): void {
   const format = (date: Date): string =>
     timeText(+date).slice(0, ticks.some(one => +one % 1000 !== 0) ? 12 : length < 900_000 ? 8 : 5)
   const scale = scaleUtc([frame.from, frame.until], [0, frame.width])
-  const ticks = scale
-    .ticks(Math.max(2, frame.width / 150))
-    .filter(one => scale(one) > 40 && scale(one) < frame.width - 40)
+  const ticks = ticksOf(scale, frame.width)
   const axis = axisTop<Date>(scale)
     .tickValues(ticks)
     .tickFormat(length > 3 * 86_400_000 ? one => one.toJSON().slice(5, 16).replace('T', ' ') : format)
@@ -141,7 +153,10 @@ function choose(item: Item | undefined, at: number | undefined): void {
   const shown = data.incidents[incident]
   const summary = shown ?? { ...all, sentence: '', severity: 'minor' as const, events: [], outages: [] }
   by('details').replaceChildren(...(item ? detailsOf(item) : shown ? eventsOf(shown) : []))
-  by('status').replaceChildren(...(data.cluster && at !== undefined ? statusOf(data.cluster, at) : outagesOf(summary)))
+  by('panel').classList.toggle('chosen', item !== undefined || at !== undefined)
+  by('status').replaceChildren(
+    ...(data.cluster && at !== undefined ? statusOf(data.cluster, at) : outagesOf(summary, data.cluster !== undefined)),
+  )
   draw()
 }
 

@@ -22,15 +22,16 @@ export function eventsOf({ events }: Shown): Node[] {
   return [make('h2', '', 'What happened'), table(rows)]
 }
 
-export function outagesOf({ outages }: Shown): Node[] {
+/** Logs have no status, and no reasons of actions. */
+export function outagesOf({ outages }: Shown, hasStatus: boolean): Node[] {
   const rows = outages.map(([name, move, length, phases]) => [
     make('b', '', name),
     move,
     make('b', 'down', length),
     phases,
   ])
-  const hint =
-    'Click a moment for the status then, or an action for its reason. Drag or press A and D to pan. Use Ctrl and the wheel, or W and S, to zoom. The arrow keys select events, and N and P incidents.'
+  const click = hasStatus ? 'a moment for the status then, or an action for its reason' : 'an event for its log lines'
+  const hint = `Click ${click}. Drag or press A and D to pan. Use Ctrl and the wheel, or W and S, to zoom. The arrow keys select events, and N and P incidents.`
   return [
     ...(rows.length > 0 ? [make('h2', '', 'Outages'), table(rows, ['resource', 'node', 'down for', 'phases'])] : []),
     make('p', 'soft', hint),
@@ -41,7 +42,15 @@ export function detailsOf({ track, of }: Item): Node[] {
   const { title, rows = [], step } = of.details
   const time = 'at' in of ? timeText(of.at) : `${timeText(of.from)} to ${timeText(of.until)}`
   const button = stepsButton(step, 'Show its steps in the sequence diagram')
-  return [make('h2', '', `${track.name}: ${title}`), table([['Time', time], ...rows]), ...(button ? [button] : [])]
+  return [
+    make('h2', '', title.startsWith(track.name) ? title : `${track.name}: ${title}`),
+    table([['Time', time], ...rows]),
+    ...(button ? [button] : []),
+  ]
+}
+
+function quorumText(quorate: boolean | undefined): string {
+  return quorate === undefined ? 'quorum not yet decided' : quorate ? 'with quorum' : 'WITHOUT quorum'
 }
 
 export function statusOf(cluster: Cluster, at: number): Node[] {
@@ -49,7 +58,7 @@ export function statusOf(cluster: Cluster, at: number): Node[] {
     make(
       'div',
       'partition',
-      make('h3', '', `${title}: `, make('span', quorate ? '' : 'down', quorate ? 'with quorum' : 'WITHOUT quorum')),
+      make('h3', '', `${title}: `, make('span', quorate === false ? 'down' : '', quorumText(quorate))),
       make('div', 'columns', table([...nodes, ...tickets.map(one => [`ticket ${one}`, 'granted'])]), table(resources)),
     ),
   )

@@ -6,7 +6,13 @@ import type { Look, Tracks } from './tracks.ts'
 export interface Chart {
   readonly tracks: Tracks
   /** Logs have none. */
-  readonly verdict?: { readonly judgement: string; readonly text: string; readonly warnings?: readonly string[] }
+  readonly verdict?: {
+    readonly judgement: string
+    readonly text: string
+    /** The checker's report of a rejection. */
+    readonly details?: string | undefined
+    readonly warnings?: readonly string[]
+  }
   /** The page of each recording's sequence diagram, with the times of its first and last step. */
   readonly diagrams?: readonly {
     readonly recording: string
@@ -33,13 +39,15 @@ const signs: Readonly<Record<string, string>> = { accepted: 'âœ“', rejected: 'âœ
 
 /** The verdict, what is special about these traces, and the headline of the incident. */
 export function summaryHtml({ tracks: { incidents, opening }, verdict }: Chart): string {
-  if (!verdict) return ''
-  const { judgement, text, warnings = [] } = verdict
-  const sentence = incidents[opening]?.sentence ?? 'The traces show no fault and no outage.'
+  const none = verdict ? 'The traces show no fault and no outage.' : 'The diagnosis is below the timeline.'
+  const headline = `<p id="incident" aria-live="polite">${xml(incidents[opening]?.sentence ?? none)}</p>`
+  if (!verdict) return `<section id="summary">${headline}</section>`
+  const { judgement, text, details, warnings = [] } = verdict
   return `<section id="summary">
 <p id="verdict"><b class="${xml(judgement)}">${signs[judgement] ?? '?'} ${xml(judgement)}</b> ${xml(text)}</p>
+${details ? `<pre id="rejection">${xml(details)}</pre>` : ''}
 ${warnings.map(one => `<p class="warning">${xml(one)}</p>`).join('')}
-<p id="incident" aria-live="polite">${xml(sentence)}</p>
+${headline}
 </section>`
 }
 
@@ -63,6 +71,7 @@ export function chartHtml({ tracks, diagrams = [] }: Chart): string {
 <div id="scale"><div id="clock"></div><div id="rulers"><div id="overview" title="All of the recorded time. Click to go there."></div><svg id="axis" height="22" aria-hidden="true"></svg><div id="flags"></div></div></div>
 </div>
 <div id="board"><div id="names"></div><div id="plot" tabindex="0" role="application" aria-label="timeline: the arrow keys select events, W and S zoom, A and D pan"></div></div>
+<p id="empty" role="status" hidden></p>
 <div id="panel"><div id="details" aria-live="polite"></div><div id="status"></div></div>
 </section>
 <dialog id="steps"><form method="dialog"><b>Sequence diagram</b><select id="recording" aria-label="recording"></select><span id="uncovered"></span><button>back to the timeline</button></form><iframe title="sequence diagram"></iframe></dialog>

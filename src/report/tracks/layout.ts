@@ -29,9 +29,12 @@ export function lanesIn(bars: readonly Bar[]): number {
   return bars.reduce((count, one) => Math.max(count, one.lane + 1), 1)
 }
 
-export function linkTo(history: History, { by, at }: Pick<Entry, 'by' | 'at'>): StepLink {
+export function linkTo(
+  history: History,
+  { by, at, index }: Pick<Entry, 'by' | 'at'> & { readonly index?: number },
+): StepLink {
   const { recording, id } = history.machine(by)
-  return { recording, node: id, at }
+  return { recording, node: id, at, index }
 }
 
 /** The position of a machine among the nodes, which selects its colour. A ticket member has that of its site's first node. */

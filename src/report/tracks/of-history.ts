@@ -1,31 +1,25 @@
 import { groupedBy } from '../../core/lists.ts'
 import type { Entry, Key, Period } from '../../history/entries.ts'
 import { type History, isOfTicket } from '../../history/history.ts'
-import { type Account, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
+import { type Account, type Incident, isGrave, isRejected, latestOf } from '../../history/incidents.ts'
 import { isWide, lossOfContact } from '../../history/moments.ts'
+import { lengthOf } from '../../history/outages.ts'
 import { union, without } from '../../history/periods.ts'
 import { summaryOf } from '../../history/summary.ts'
 import { ticketOf } from '../../history/watch-tickets.ts'
-import { clockText, downText, phasesText } from '../../history/words.ts'
+import { downText, phasesText, unnoticedText } from '../../history/words.ts'
 import { colourOf, inLanes, type LooseBar, linkTo } from './layout.ts'
 import { detailsOf, machineTrack } from './of-nodes.ts'
 import { resourceTracks } from './of-resources.ts'
 import type { Cluster, Shown, Track, Tracks } from './tracks.ts'
 import { standingsOf } from './views.ts'
 
-/** A rejected step. One that concerns several recordings has no machine. */
-export interface Rejected {
-  readonly at: number
-  readonly text: string
-  readonly by: Key | undefined
-}
-
 const mostIncidents = 500
 const mostItems = 30_000
 
 /** A page has room for a limited number of bars and marks, so `from` may be later than that of the account. */
-export function tracksOf(account: Account, rejected: Rejected | undefined): Tracks {
-  const all = allTracksOf(account, rejected)
+export function tracksOf(account: Account): Tracks {
+  const all = allTracksOf(account)
   const ends = all.tracks.flatMap(({ bars, marks }) => [...bars.map(one => one.until), ...marks.map(one => one.at)])
   const from = Math.max(account.from, ends.sort((a, b) => b - a)[mostItems] ?? account.from)
   if (from <= all.from || !all.cluster) return all
@@ -48,18 +42,14 @@ export function tracksOf(account: Account, rejected: Rejected | undefined): Trac
   }
 }
 
-function allTracksOf(account: Account, rejected: Rejected | undefined): Tracks {
+function allTracksOf(account: Account): Tracks {
   const { history } = account
   const nodes = history.machines.filter(one => !isOfTicket(one))
   const tracks = [...nodes.map(one => machineTrack(history, one)), ...ticketTracks(history), ...resourceTracks(account)]
   const latest = latestOf(account)
   const kept = account.incidents.filter((one, i) => one === latest || i >= account.incidents.length - mostIncidents)
-  const shown = kept.map(one => shownOf(account, one))
-  // A halt is an incident already.
-  const isOwn = rejected !== undefined && !history.all('halt').some(one => one.at === rejected.at)
-  const halted = rejected && kept.find(one => one.from <= rejected.at && rejected.at <= one.until)
-  const opening = isOwn ? shownRejection(history, rejected) : shown[kept.indexOf((halted ?? latest) as Incident)]
-  const incidents = [...shown, ...(isOwn && opening ? [opening] : [])].sort((a, b) => a.from - b.from)
+  const shown = new Map(kept.map(one => [one, shownOf(account, one)]))
+  const incidents = [...shown.values()].sort((a, b) => a.from - b.from)
   const { from, until } = history
   return {
     from,
@@ -67,7 +57,7 @@ function allTracksOf(account: Account, rejected: Rejected | undefined): Tracks {
     clock: 'UTC',
     tracks,
     incidents,
-    opening: incidents.indexOf(opening as Shown),
+    opening: incidents.indexOf(shown.get(latest as Incident) as Shown),
     cluster: clusterOf(account),
   }
 }
@@ -79,24 +69,19 @@ function shownOf(account: Account, incident: Incident): Shown {
     from: Math.min(incident.from, events[0]?.moment.from ?? incident.from),
     until: incident.until,
     sentence,
-    severity: !isGrave(incident) ? 'minor' : incident.outages.length > 0 ? 'outage' : 'fault',
+    severity: !isGrave(incident) ? 'minor' : incident.outages.length > 0 || isRejected(incident) ? 'outage' : 'fault',
     events: events.map(({ moment, text, entry }) => ({
       at: moment.from,
       ...(isWide(moment) && { latest: moment.until }),
       text,
-      step: linkTo(history, { by: entry.by, at: moment.from }),
+      step: linkTo(history, moment.from === entry.at ? entry : { by: entry.by, at: moment.from }),
     })),
     outages: incident.outages.map(one => {
       const target = one.reached ? history.nameOf(one.reached) : one.mayBeShorter ? 'unknown' : 'not started yet'
       const move = `${history.nameOf(one.left)} → ${target}`
-      return [one.name, move, downText(one), phasesText(one)]
+      return [one.name, move, downText(one) + unnoticedText(lengthOf(one)), phasesText(one)]
     }),
   }
-}
-
-function shownRejection(history: History, { at, text, by }: Rejected): Shown {
-  const events = [{ at, text: 'the rejected step', step: by === undefined ? by : linkTo(history, { by, at }) }]
-  return { from: at, until: at, sentence: `At ${clockText(at)} ${text}.`, severity: 'outage', events, outages: [] }
 }
 
 /** The periods in which a ring had a ticket in its CIB. */
@@ -169,7 +154,8 @@ function clusterOf({ history, services }: Account): Cluster {
   const indexOf = (key: Key): number => indices.get(key) ?? -1
   const siteOf = (ring: string | undefined): string => (history.rings.length > 1 && ring ? history.siteOf(ring) : '')
   const views = nodes.flatMap(({ key }, node) =>
-    standingsOf(history, key).flatMap(({ from, until, ring, quorate, lost }) => {
+    standingsOf(history, key).flatMap(({ from, until, ring, quorate: decided, isGathering, lost }) => {
+      const quorate = isGathering && decided ? undefined : decided
       const gone = [...lost].map(([one, loss]) => ({ node: indexOf(one), ...loss }))
       return ring ? { from, until, node, ring: ring.id, members: ring.members.map(indexOf), quorate, lost: gone } : []
     }),

@@ -82,6 +82,8 @@ function standingBar(history: History, machine: Machine, standing: Standing, col
     return parent ? made('up', `parent ${history.nameOf(parent)}`) : made('changing', 'no parent')
   if (!ring || isGathering) return made('changing', ring ? 'forming a new ring' : 'starting')
   const names = listed(ring.members.map(history.nameOf), 6)
+  if (quorate === undefined)
+    return made('changing', 'quorum not yet decided', `Ring ${ring.id} of ${names}, whose quorum is not yet decided`)
   const members = ring.members.length > 1 || quorate ? `ring of ${names}` : 'alone'
   const title = `Ring ${ring.id} of ${names}, ${quorate ? 'with' : 'without'} quorum`
   if (!quorate) return { ...made('inquorate', `no quorum, ${members}`, title), brief: 'no quorum' }

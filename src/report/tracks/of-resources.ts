@@ -6,14 +6,14 @@ import type { Account } from '../../history/incidents.ts'
 import type { Outage } from '../../history/outages.ts'
 import { firstWhere } from '../../history/periods.ts'
 import type { Service, Stay } from '../../history/services.ts'
-import { downText, lacksText, phasesText, phaseText } from '../../history/words.ts'
+import { downText, lacksText, lengthText, phasesText, phaseText } from '../../history/words.ts'
 import { colourOf, inLanes, type LooseBar, lanesIn, linkTo } from './layout.ts'
 import { detailsOf } from './of-nodes.ts'
 import type { Bar, Look, Mark, Track } from './tracks.ts'
 
 const mostSearched = 100
 const meanings = {
-  detection: 'The cluster had not yet noticed the fault, or was still forming a ring without the node.',
+  detection: 'The cluster had not yet noticed the fault or the cut, or was still forming a ring without the node.',
   stop: 'The resource was being stopped on its node.',
   fencing: 'The resource could not start until its node was fenced.',
   'new ring': 'The node was off, but the others had to form a ring without it before they could act.',
@@ -43,7 +43,7 @@ export function resourceTracks({ history, services, outages }: Account): Track[]
       done: Entry<'action'>[],
       down: readonly Outage[],
     ): Track => {
-      const bars = inLanes(stays.map(one => stayBar(history, one, done)))
+      const bars = inLanes(stays.map(one => stayBar(history, one, done, name !== group)))
       const ofNodes = groupedBy(bars, one => one.colour)
       const laneOf = ({ node, until }: Entry<'action'>): number => {
         const own = ofNodes.get(colourOf(history, node)) ?? []
@@ -109,7 +109,7 @@ function staysOfGroup(members: readonly Service[]): Stay[] {
           : wasWhole
             ? 'stopping'
             : 'starting'
-      const piece: Stay = { ...(now[0] as Stay), from: at, until, role }
+      const piece: Stay = { ...(now[0] as Stay), from: at, until, role, checks: [] }
       const last = pieces.at(-1)
       const isSame = last?.until === at && last.role === role && last.isUnknown === piece.isUnknown
       if (isSame) pieces[pieces.length - 1] = { ...last, until }
@@ -129,15 +129,22 @@ const looks: Readonly<Record<Stay['role'], Look>> = {
 
 function stayBar(
   history: History,
-  { from, until, node, role, isUnknown }: Stay,
+  { from, until, node, role, checks, isUnknown }: Stay,
   actions: readonly Entry<'action'>[],
+  hasChecks: boolean,
 ): LooseBar {
   const name = history.nameOf(node)
   const label = isUnknown ? `unknown, was on ${name}` : role === 'started' ? `on ${name}` : `${role} on ${name}`
   const later = firstWhere(actions, one => one.at > from)
   const cause = actions.slice(Math.max(0, later - mostSearched), later).findLast(one => one.node === node)
   const { title, ...rest } = cause && !isUnknown ? detailsOf(history, cause) : { title: undefined, rows: [] }
-  const rows = [...(title ? [['Action', title] as const] : []), ...(rest.rows ?? [])]
+  const unchecked = [...checks, until].reduce((ms, at, i) => Math.max(ms, at - (checks[i - 1] ?? from)), 0)
+  const blind = `Up to ${lengthText(unchecked)} passed without a recorded check, and a shorter outage may have left no trace.`
+  const rows = [
+    ...(title ? [['Action', title] as const] : []),
+    ...(rest.rows ?? []),
+    ...(hasChecks && !isUnknown && (role === 'started' || role === 'promoted') ? [['Checks', blind] as const] : []),
+  ]
   return {
     from,
     until,
@@ -175,7 +182,7 @@ function outageBars(history: History, outage: Outage, lane: number): Bar[] {
     },
     ...phases.map((phase): Bar => {
       const [label, { name, isBound, ...period }] = [phaseText(phase), phase]
-      const details = { title: `${outage.name}: ${label}`, rows: [['Meaning', meanings[name]] as const, ...rows] }
+      const details = { title: label, rows: [['Meaning', meanings[name]] as const, ...rows] }
       return { ...period, lane, look: 'phase', label, details: { ...details, step: { ...step, at: period.from } } }
     }),
   ]

@@ -3,7 +3,7 @@ import type { Cluster, Span, View } from './tracks.ts'
 /** The cluster as the nodes of one ring saw it. */
 export interface Partition {
   readonly title: string
-  readonly quorate: boolean
+  readonly quorate: boolean | undefined
   readonly nodes: readonly (readonly [name: string, state: string])[]
   readonly resources: readonly (readonly [name: string, state: string])[]
   readonly tickets: readonly string[]
@@ -19,7 +19,7 @@ export function statusAt(cluster: Cluster, at: number): Partition[] {
     rings.set(key, [...(rings.get(key) ?? []), view])
   }
   return [...rings.values()].map(views => {
-    const { node, ring, members, quorate } = views[0] as View
+    const { node, ring, members, quorate } = views.find(one => one.quorate !== undefined) ?? (views[0] as View)
     const site = machines[node]?.site ?? ''
     const nameOf = (one: number): string => machines[one]?.name ?? ''
     /** For each machine of the site, its state, and the time as of which the partition knows its resources. */

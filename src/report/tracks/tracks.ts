@@ -65,9 +65,11 @@ export interface StepLink {
   readonly recording: string
   readonly node: number
   readonly at: number
+  /** The number of its event in the node's trace. Without it, the node's first step from that time on is meant. */
+  readonly index?: number | undefined
 }
 
-/** An incident, or a rejected step. */
+/** An incident. */
 export interface Shown extends Span {
   readonly sentence: string
   /** `outage` also stands for a rejected step, and for a fault whose effect is unknown. After a `fault`, all resources kept running. */
@@ -106,7 +108,8 @@ export interface View extends Span {
   readonly node: number
   readonly ring: string
   readonly members: readonly number[]
-  readonly quorate: boolean
+  /** It is absent until the ring has decided, and while the node forms the next one. */
+  readonly quorate?: boolean | undefined
   /** The former members, each with the time at which it was last heard. */
   readonly lost: readonly { readonly node: number; readonly since: number; readonly isClean: boolean }[]
 }

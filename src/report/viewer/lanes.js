@@ -33,6 +33,6 @@ by('theme').addEventListener('click', () => {
 filter()
 // The timeline opens where the first answer begins, or else at its end.
 const first = document.querySelector('.answer a[href]')
-// Below the timeline of traces they are out of sight, and measuring them would delay it.
+// Below a timeline they are out of sight, and measuring them would delay it.
 if (!location.hash && !by('summary'))
   by('scroll').scrollTop = first ? by(first.hash.slice(1)).offsetTop - 90 : by('scroll').scrollHeight

@@ -17,6 +17,7 @@ const exitCodes: readonly (readonly string[])[] = [
   ['`simulate`', 'no violation found', 'violated', 'a limit was reached', ''],
   ['`policy`', 'success', 'the simulated transition cannot complete', '', ''],
   ['`explain` with files', 'something is reported', '', 'nothing was found', ''],
+  ['`show`', 'drawn', '', 'drawn, but the trace could not be replayed', ''],
   ['`conform`', 'accepted', 'rejected', 'undetermined', ''],
   ['`cluster`, `node run`, `run`', 'success', 'rejected, or a node halted', 'undetermined, or a timeout', ''],
   ['`setup`', 'written, or unchanged', 'refused: other files exist, or the check found a problem', '', ''],
