@@ -119,6 +119,7 @@ async function replay<F extends Follower>(
   const [clocks, readings] = [new Clocks(), [] as Reading[]]
   for (const { name, files } of observed) {
     let judgement: Judgement | string | undefined = verdicts.find(one => one.recording === name)
+    let isRejected = false
     for (let resumed = 0; typeof judgement === 'object'; resumed++) {
       const part = current.get(name)
       const { observer = new Observer(name), follower } = part ?? {}
@@ -136,7 +137,10 @@ async function replay<F extends Follower>(
         ),
       ]
       const recorded = observer.recorded()
-      parts.push({ ...recorded, entries: [...recorded.entries, ...entries] })
+      // Further rejections follow from the first, at which `muster conform` ends.
+      const news = entries.filter(one => one.kind !== 'rejection' || !isRejected)
+      isRejected ||= entries.some(one => one.kind === 'rejection')
+      parts.push({ ...recorded, entries: [...recorded.entries, ...news] })
       if (follower) followers.set(name, [...(followers.get(name) ?? []), follower])
       if (judgement.judgement !== 'rejected' || resumed === maxResumptions) break
       judgement = await checkTraceFiles(files, {

@@ -158,7 +158,8 @@ function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, 
   const { history } = replayed.account
   const excerpts = replayed.followers.get(recording) ?? []
   const machines = new Map(history.machines.filter(one => one.recording === recording).map(one => [one.id, one]))
-  const steps = excerpts.flatMap(one => one.steps())
+  const verdict = replayed.verdicts.find(one => one.recording === recording)
+  const steps = excerpts.flatMap((one, i) => one.steps(i === 0 && verdict?.judgement === 'rejected'))
   const marks = [...machines.values()].flatMap(({ key }) => marksOf(history, key))
   const isLost = (to: number, at: number): boolean => {
     const key = machines.get(to)?.key ?? ''
@@ -168,7 +169,6 @@ function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, 
   }
   const nameOf = nodes && ((id: number): string => machines.get(id)?.name ?? `node ${id}`)
   const omitted = excerpts.reduce((sum, one) => sum + one.total, 0) - steps.length
-  const verdict = replayed.verdicts.find(one => one.recording === recording)
   const kinds = excerpts.some(one => one.isTail) ? 'repeated or early' : 'repeated'
   const notes = [
     ...(omitted > 0 ? [`${count(omitted)} ${kinds} steps are left out`] : []),

@@ -31,11 +31,9 @@ function plain(history: History, entry: Entry): Clause {
 }
 
 function failuresOf(history: History, incident: Incident): Clause[] {
-  const others: Entry[] = [
-    ...(['halt', 'state-lost', 'second-primary'] as const).flatMap((kind): Entry[] => faultsIn(incident, kind)),
-    // The later ones are found after the replay has resumed, and follow from the first.
-    ...faultsIn(incident, 'rejection').slice(0, 1),
-  ]
+  const others = (['halt', 'state-lost', 'second-primary', 'rejection'] as const).flatMap((kind): Entry[] =>
+    faultsIn(incident, kind),
+  )
   const isSecond = ({ node, resource, code }: Entry<'action'>): boolean =>
     code === codes.promoted &&
     faultsIn(incident, 'second-primary').some(one => one.by === node && one.resource === resource)

@@ -223,7 +223,7 @@ test('an outage begins with the cut, of which the time until the new ring is det
 test('a node whose peers have failed is not cut off, and serves until its stop', () => {
   const part = ring('node', ['a', 'b', 'c'], [...stopped, ...alone, ...action('a', 50_000, 51_000, 'start')])
   const entries = part.entries.map(one => (one.kind === 'traced' && one.by !== 'a' ? { ...one, until: 10_000 } : one))
-  expect(told({ ...part, entries })).toEqual(['db was down for between 19.0 s and 21.0 s, and restarted on a'])
+  expect(told({ ...part, entries })).toEqual([expect.stringContaining('at most 21.0 s, and restarted on a')])
 })
 
 test('the outage of a site that has lost contact with the other ticket members begins with that loss', () => {

@@ -111,13 +111,13 @@ export class Timebase {
     }
   }
 
-  /** The median leaves out the times at which the clock has stood still. A short reading has too few parts for that. */
+  /** The lower quartile leaves out a pause of the clock, and the times without messages, in which it seems to keep pace. */
   #paceOf(reading: Reading): number {
     const length = reading.until - reading.from
     const count = length < 3 * paceMs ? 1 : Math.floor(length / paceMs)
     const timeAt = (i: number): number => this.#timeOn(reading, reading.from + (i * length) / count)
     const paces = Array.from({ length: count }, (_, i) => length / count / (timeAt(i + 1) - timeAt(i)))
-    return length < paceMs / 2 ? 1 : Math.max(leastPace, paces.sort((a, b) => a - b)[count >> 1] as number)
+    return length < paceMs / 2 ? 1 : Math.max(leastPace, paces.sort((a, b) => a - b)[count >> 2] as number)
   }
 
   #timeOn({ clock }: Reading, time: number): number {

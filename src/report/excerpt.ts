@@ -61,7 +61,6 @@ export class Excerpt {
   readonly #options: ExcerptOptions
   readonly #lanes = new Map<NodeId, Lane>()
   #kept = new Set<Excerpted>()
-  /** A replay that is rejected ends with that step. */
   #last: Excerpted | undefined
 
   constructor(options: ExcerptOptions) {
@@ -88,10 +87,11 @@ export class Excerpt {
       if (effect.kind === 'send') for (const to of effect.to) this.#sent(lane, to, own, effect.message)
   }
 
-  steps(): Excerpted[] {
+  /** A replay that `isRejected` ends with the step that matters most. */
+  steps(isRejected = false): Excerpted[] {
     for (const { links } of this.#lanes.values())
       for (const link of links.values()) this.#expire(link, Number.POSITIVE_INFINITY)
-    if (this.#last) this.#kept.add(this.#last)
+    if (this.#last && isRejected) this.#kept.add(this.#last)
     return [...this.#kept].sort((a, b) => a.order - b.order)
   }
 

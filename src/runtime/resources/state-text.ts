@@ -1,8 +1,10 @@
 /* The state of a resource in words, as `muster resource status` and the status page show it. */
-import type { NodeStatus, ResourceStatus } from './status.ts'
+import type { ResourceStatus } from './status-resources.ts'
+
+type Nodes = readonly { readonly name: string; readonly is: string }[]
 
 /** A line for each role, such as `Started [ beta (UNCLEAN) gamma ]`. A stopped resource has none. */
-export function roleTexts(resource: ResourceStatus, nodes: readonly NodeStatus[]): string[] {
+export function roleTexts(resource: ResourceStatus, nodes: Nodes): string[] {
   const { on, promoted = [], failedOn = [], promotable } = resource
   const marked = (node: string): string => {
     const absence = absenceOf(node, nodes)
@@ -22,7 +24,7 @@ export function roleTexts(resource: ResourceStatus, nodes: readonly NodeStatus[]
 }
 
 /** A resource may or may not still run on a node that has left. */
-export function absenceOf(node: string, nodes: readonly NodeStatus[]): 'unclean' | 'offline' | undefined {
+export function absenceOf(node: string, nodes: Nodes): 'unclean' | 'offline' | undefined {
   const state = nodes.find(({ name }) => name === node)?.is
   return state === 'unclean' || state === 'offline' ? state : undefined
 }
