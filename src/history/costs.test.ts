@@ -20,3 +20,9 @@ test('a resource with two outages in one incident is named once in each sentence
   expect(recoveryOf(history, incident)).toEqual(['db last started on ash'])
   expect(costsOf({ history }, incident)).toEqual(['db was down for at most 1.7 s at a time'])
 })
+
+test('resources that have started on different nodes are each named with their own', () => {
+  const outage = (name, reached) => ({ name, services: [{}], from: 0, until: 1000, left: 'gamma', reached })
+  const incident = { outages: [outage('site', 'beta'), outage('db', 'alpha')] }
+  expect(recoveryOf({ nameOf: key => key }, incident)).toEqual(['site started on beta', 'db started on alpha'])
+})

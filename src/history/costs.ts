@@ -1,5 +1,5 @@
 /* Words what an incident meant for the resources: where they went, and how long they were down. */
-import { listed } from '../core/lists.ts'
+import { groupedBy, listed } from '../core/lists.ts'
 import { adoptionsOf } from './clauses.ts'
 import { toleranceMs } from './coverage.ts'
 import type { Key, Period } from './entries.ts'
@@ -11,12 +11,13 @@ import { type Service, servingOf } from './services.ts'
 import { downText, lengthText, unnoticedText } from './words.ts'
 
 const mostOutages = 2
+const mostNodes = 3
 
 export function longestFirst({ outages }: Incident): Outage[] {
   return outages.toSorted((a, b) => b.until - b.from - (a.until - a.from))
 }
 
-/** Where the resources started again, as one clause. */
+/** Where the resources started again, as a clause for each node. */
 export function recoveryOf({ nameOf }: History, incident: Incident): string[] {
   const over = longestFirst(incident).filter(one => one.reached)
   const [first] = over
@@ -25,8 +26,10 @@ export function recoveryOf({ nameOf }: History, incident: Incident): string[] {
     return [`${namesOf(over)} ${moveText(nameOf, first)}`]
   // A node on which a resource ran only in between would read as its place now.
   const latest = over.filter(one => !over.some(other => other.name === one.name && other.from >= one.until))
-  const nodes = listed([...new Set(latest.map(one => nameOf(one.reached as Key)))].sort(), 4)
-  return [`${namesOf(over)} ${latest.length < over.length ? 'last started' : 'started'} on ${nodes}`]
+  const byNode = groupedBy(latest, one => one.reached as Key)
+  if (byNode.size > mostNodes) return [`${namesOf(over)} started again`]
+  const verb = latest.length < over.length ? 'last started' : 'started'
+  return [...byNode].map(([node, own]) => `${namesOf(own)} ${verb} on ${nameOf(node)}`)
 }
 
 export function costsOf(account: Account, incident: Incident): string[] {

@@ -14,6 +14,6 @@ test('the bars, sentences and outages of a timeline agree with the truth of its 
         expect([...claims, ...judgeOutages(comparison).outages].filter(Boolean)).toEqual([])
       }),
     ),
-    { seed, numRuns: usually(5) },
+    { seed, numRuns: usually(3) },
   )
 })

@@ -70,7 +70,7 @@ export async function compare(name: string, folder: string): Promise<Result> {
     expect(`${source} matches ${cause}: ${sentence}`, cause.test(sentence))
     for (const [resource, { down, on }] of Object.entries(resources)) {
       const subject = resource === 'web' ? 'site' : resource
-      const move = new RegExp(`${subject}[^.]* (?:moved from op\\d to|started on(?: op\\d and)?) ${on}`)
+      const move = new RegExp(`${subject}[^.]* (?:moved from op\\d to|started on) ${on}`)
       const upperBound = `${subject} was down for (?:at most |between \\S+ m?s and )?([\\d.]+) (m?s)`
       const [, length = '0', unit] = new RegExp(upperBound).exec(sentence) ?? []
       const seconds = Number(length) / (unit === 'ms' ? 1000 : 1)

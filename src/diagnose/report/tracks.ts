@@ -22,9 +22,9 @@ export function tracksOfLogs(
   if (!first || !last || last.at <= first.at) return undefined
   const times = new Map(timeline.map(({ told, at }) => [told, at]))
   const timeOf = (told: Told | undefined): number | undefined => (told?.at === undefined ? undefined : times.get(told))
-  const nodes = names.map((name, colour): Track => {
+  const nodes = names.flatMap((name, colour): Track | [] => {
     const marks = timed.filter(({ about }) => about.includes(name)).map(markOf)
-    return { section: 'Nodes', name, note: '', colour, bars: [], marks }
+    return marks.length > 0 ? { section: 'Nodes', name, note: '', colour, bars: [], marks } : []
   })
   const outages = answers.flatMap(({ chain }) =>
     chain.flatMap(({ role, text, told }): LooseBar[] => {
