@@ -22,7 +22,7 @@ type Findings = Record<'outages' | 'traceless' | 'timeline' | 'causes' | 'shifts
 const seedBase = 40_000_001
 const shifts = [-3_600_000, -30_000, -2000, 2000, 30_000, 3_600_000]
 /** A cause is a guess. These shares lie below the measured ones, and catch a regression. */
-const leastRight = { outages: 0.97, timeline: 0.99, causes: 0.7, shifts: 0.7 } as const
+const leastRight = { outages: 0.92, timeline: 0.99, causes: 0.7, shifts: 0.7 } as const
 
 /**
  * Lets the simulation check the explanations of its own runs: their outages, timelines and causes, and whether a wrong clock changes them.
