@@ -31,7 +31,7 @@ function plain(history: History, entry: Entry): Clause {
 }
 
 function failuresOf(history: History, incident: Incident): Clause[] {
-  const others = (['halt', 'state-lost', 'second-primary'] as const).flatMap((kind): Entry[] =>
+  const others = (['halt', 'state-lost', 'second-primary', 'rejection'] as const).flatMap((kind): Entry[] =>
     faultsIn(incident, kind),
   )
   const isSecond = ({ node, resource, code }: Entry<'action'>): boolean =>
@@ -91,7 +91,7 @@ function ticketsOf(history: History, incident: Incident): Clause[] {
         entry,
         moment: momentOf(history, entry),
         isReaction: true,
-        text: `${site(entry)} took ${gone.size > 1 ? `ticket ${entry.ticket}` : 'it'} over`,
+        text: `${site(entry)} took ticket ${entry.ticket} over`,
       }),
     )
   return [...causes, ...lost, ...ended, ...taken]

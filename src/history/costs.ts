@@ -1,22 +1,23 @@
 /* Words what an incident meant for the resources: where they went, and how long they were down. */
-import { listed } from '../core/lists.ts'
+import { groupedBy, listed } from '../core/lists.ts'
 import { adoptionsOf } from './clauses.ts'
 import { toleranceMs } from './coverage.ts'
 import type { Key, Period } from './entries.ts'
 import type { History } from './history.ts'
 import type { Account, Incident } from './incidents.ts'
-import type { Outage } from './outages.ts'
+import { lengthOf, type Outage } from './outages.ts'
 import { overlapping, union, within, without } from './periods.ts'
 import { type Service, servingOf } from './services.ts'
-import { downText, lengthText } from './words.ts'
+import { downText, lengthText, unnoticedText } from './words.ts'
 
 const mostOutages = 2
+const mostNodes = 3
 
 export function longestFirst({ outages }: Incident): Outage[] {
   return outages.toSorted((a, b) => b.until - b.from - (a.until - a.from))
 }
 
-/** Where the resources started again, as one clause. */
+/** Where the resources started again, as a clause for each node. */
 export function recoveryOf({ nameOf }: History, incident: Incident): string[] {
   const over = longestFirst(incident).filter(one => one.reached)
   const [first] = over
@@ -25,8 +26,10 @@ export function recoveryOf({ nameOf }: History, incident: Incident): string[] {
     return [`${namesOf(over)} ${moveText(nameOf, first)}`]
   // A node on which a resource ran only in between would read as its place now.
   const latest = over.filter(one => !over.some(other => other.name === one.name && other.from >= one.until))
-  const nodes = listed([...new Set(latest.map(one => nameOf(one.reached as Key)))].sort(), 4)
-  return [`${namesOf(over)} ${latest.length < over.length ? 'last started' : 'started'} on ${nodes}`]
+  const byNode = groupedBy(latest, one => one.reached as Key)
+  if (byNode.size > mostNodes) return [`${namesOf(over)} started again`]
+  const verb = latest.length < over.length ? 'last started' : 'started'
+  return [...byNode].map(([node, own]) => `${namesOf(own)} ${verb} on ${nameOf(node)}`)
 }
 
 export function costsOf(account: Account, incident: Incident): string[] {
@@ -36,12 +39,17 @@ export function costsOf(account: Account, incident: Incident): string[] {
   if (longest.length <= mostOutages && !isRepeated) return longest.map(one => costText(account.history, one))
   const [over, lasting] = [longest.filter(one => one.reached), longest.filter(one => !one.reached)]
   const [unknown, down] = [lasting.filter(one => one.mayBeShorter), lasting.filter(one => !one.mayBeShorter)]
-  const bound = ({ from, until }: Outage): string =>
-    over.some(one => one.mayBeLonger) ? 'an unknown time' : `at most ${lengthText(until - from)}`
+  const most = Math.max(...over.map(one => lengthOf(one).most))
+  const [worst] = over.toSorted((a, b) => lengthOf(b).unnoticed - lengthOf(a).unnoticed)
+  const bound = most === Infinity ? 'an unknown time' : `at most ${lengthText(most)}`
   const verb = over.every(one => one.name === over[0]?.name) ? 'was' : 'were'
   const each = over.length > 1 ? ' at a time' : ''
   return [
-    ...over.slice(0, 1).map(one => `${namesOf(over)} ${verb} down for ${bound(one)}${each}`),
+    ...(worst
+      ? [
+          `${namesOf(over)} ${verb} down for ${bound}${each}${unnoticedText({ most, unnoticed: lengthOf(worst).unnoticed }, over.length > 1 ? 'one' : 'it')}`,
+        ]
+      : []),
     ...(down.length > 0 ? [`${namesOf(down)} had not started again when the traces end`] : []),
     ...(unknown.length > 0 ? [`the traces do not show where ${namesOf(unknown)} ran afterwards`] : []),
   ]
@@ -85,9 +93,9 @@ function costText({ nameOf }: History, outage: Outage): string {
   const name = namesOf([outage])
   const state = services.every(one => one.role === 'promoted') ? 'had no promoted instance' : 'was down'
   if (!reached && !outage.mayBeShorter && outage.isSilent)
-    return `${name} had not started again when the traces end, ${lengthText(outage.until - outage.from)} after ${nameOf(left)} fell silent`
+    return `${name} had not started again when the traces end, ${lengthText(outage.until - outage.from)} after ${nameOf(left)} ${outage.cut ? 'was cut off' : 'fell silent'}`
   if (reached || !outage.mayBeShorter)
-    return `${name} ${state} for ${downText(outage)}${reached ? '' : ', until the traces end'}`
+    return `${name} ${state} for ${downText(outage)}${reached ? unnoticedText(lengthOf(outage)) : ', until the traces end'}`
   const last = outage.isOrderly ? `was ${state === 'was down' ? 'stopped' : 'demoted'}` : 'was last seen'
   return `${name} ${last} on ${nameOf(left)}, and the traces do not show where it ran afterwards`
 }

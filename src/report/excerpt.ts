@@ -61,6 +61,7 @@ export class Excerpt {
   readonly #options: ExcerptOptions
   readonly #lanes = new Map<NodeId, Lane>()
   #kept = new Set<Excerpted>()
+  #last: Excerpted | undefined
 
   constructor(options: ExcerptOptions) {
     this.#options = options
@@ -76,6 +77,7 @@ export class Excerpt {
     lane.stretch = step.stretch
     const own: Excerpted = { order: this.total++, step }
     const [sender, kind] = [this.#arrived(step), kindOf(step)]
+    this.#last = own
     if (!lane.seen.has(kind)) {
       lane.seen.add(kind)
       own.sender = sender
@@ -85,9 +87,11 @@ export class Excerpt {
       if (effect.kind === 'send') for (const to of effect.to) this.#sent(lane, to, own, effect.message)
   }
 
-  steps(): Excerpted[] {
+  /** A replay that `isRejected` ends with the step that matters most. */
+  steps(isRejected = false): Excerpted[] {
     for (const { links } of this.#lanes.values())
       for (const link of links.values()) this.#expire(link, Number.POSITIVE_INFINITY)
+    if (this.#last && isRejected) this.#kept.add(this.#last)
     return [...this.#kept].sort((a, b) => a.order - b.order)
   }
 

@@ -20,7 +20,8 @@ const causes: Readonly<Record<string, RegExp>> = {
   'failed-stop': /found db stopped on OP.* the stop of db failed on OP \(the data directory is busy\).* op\d fenced OP/,
   'slow-disk': /command "standby OP.* the disks of op1 and op2 were slow/,
   'lost-parent': /OP fell silent.* op\d adopted the satellite op4.* site kept running on op4, and no resource was down/,
-  sites: /\(OP\) lost contact with the ticket members.* lost ticket shop when its lease expired.* \(op2\) took it over/,
+  sites:
+    /\(OP\) lost contact with the ticket members.* lost ticket shop when its lease expired.* \(op2\) took ticket shop over/,
 }
 
 interface Result {
@@ -69,7 +70,7 @@ export async function compare(name: string, folder: string): Promise<Result> {
     expect(`${source} matches ${cause}: ${sentence}`, cause.test(sentence))
     for (const [resource, { down, on }] of Object.entries(resources)) {
       const subject = resource === 'web' ? 'site' : resource
-      const move = new RegExp(`${subject}[^.]* (?:moved from op\\d to|started on(?: op\\d and)?) ${on}`)
+      const move = new RegExp(`${subject}[^.]* (?:moved from op\\d to|started on) ${on}`)
       const upperBound = `${subject} was down for (?:at most |between \\S+ m?s and )?([\\d.]+) (m?s)`
       const [, length = '0', unit] = new RegExp(upperBound).exec(sentence) ?? []
       const seconds = Number(length) / (unit === 'ms' ? 1000 : 1)
