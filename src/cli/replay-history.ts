@@ -12,7 +12,7 @@ import { type Account, accountOf } from '../history/incidents.ts'
 import { exactly } from '../history/moments.ts'
 import { Observer } from '../history/observer.ts'
 import type { Step } from '../history/step.ts'
-import { clocksAgree, type Reading, Timebase, withinReadings } from '../history/timebase.ts'
+import { clocksAgree, type Reading, Timebase } from '../history/timebase.ts'
 import type { Event, Header } from '../trace/format.ts'
 import type { Instant } from '../trace/instants.ts'
 import type { Window } from '../trace/segments.ts'
@@ -152,7 +152,7 @@ async function replay<F extends Follower>(
       })
     }
   }
-  const links = withinReadings(clocks.links(), readings)
+  const links = clocks.links()
   const needed = timebase ?? (clocksAgree(readings, links) ? undefined : new Timebase(readings, links))
   return { history: new History(parts, timebase?.errors()), verdicts, followers, timebase: needed }
 }

@@ -42,15 +42,6 @@ const leastPace = 11 / 13
 /** System clocks that differ by less need no correction. */
 const toleranceMs = 50
 
-/** A receipt may have been matched with an equal message from before its sender's reboot. That send has no time on the new clock. */
-export function withinReadings(links: readonly ClockLink[], readings: readonly Reading[]): ClockLink[] {
-  const ofClocks = groupedBy(readings, one => one.clock)
-  return links.map(link => {
-    const first = Math.min(...(ofClocks.get(link.from) ?? []).map(one => one.from))
-    return { ...link, samples: link.samples.filter(one => one.sent >= first - toleranceMs) }
-  })
-}
-
 /** Whether the system clocks can serve as the time base: none was set, and no message has arrived before it was sent. */
 export function clocksAgree(readings: readonly Reading[], links: readonly ClockLink[]): boolean {
   const leads = new Map(readings.map(one => [one.clock, one.lead]))

@@ -54,6 +54,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
   const decisions = new Decisions(journal)
   const isFirst = firstOfRing()
   const known = new WeakSet<object>()
+  const begunAt = new Map<NodeId, number>()
   const losses = new Map<NodeId, Entry<'state-lost'>>()
 
   function placementOf(node: NodeId, { name, number }: Instance): Placement {
@@ -102,7 +103,8 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     const isAbsent = job.task === 'monitor' && job.interval === 0 && code === codes.notInstalled
     const isFailure = !isAbsent && failed(job, ending)
     if (isMonitor && !isFailure) {
-      if (placement.pending) return
+      // A probe without its agent cannot contradict what this daemon has seen.
+      if (placement.pending || (isAbsent && (placement.seenAt ?? 0) > (begunAt.get(node) ?? Infinity))) return
       setRole(step, node, placement, isAbsent ? 'stopped' : rolesFound[code], 'found')
       placement.checks?.push(step.time)
       return
@@ -158,6 +160,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
 
   return {
     begin: step => {
+      begunAt.set(step.node.self, step.time)
       for (const one of placements.get(step.node.self)?.values() ?? []) one.pending = undefined
       if (step.stateLost) losses.set(step.node.self, journal.add(step, { kind: 'state-lost', why: step.stateLost }))
       const controller = stateOf<ControllerState>(step, 'Controller')

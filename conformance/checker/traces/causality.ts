@@ -122,7 +122,7 @@ export class Causality {
     if (sent && (link.isMatched || (isWhole && this.#options.mode !== 'aligning'))) {
       receiver.offset = Math.max(receiver.offset, sent.first - receiver.time)
       link.isMeasured = true
-      this.#options.onArrival?.(sender, sent.firstOwn, receiver)
+      this.#options.onArrival?.(sent.origin, sent.firstOwn, receiver)
     }
     return true
   }
@@ -144,8 +144,8 @@ export class Causality {
         const link = this.#linkOf(sender, to)
         // A user's machine may `await` a message for any time.
         if (sender.header.model === undefined) link.forgetOld(time, isRunning ? this.#readUntil(to) : Infinity)
-        link.send(counted, time, sender.time, isRunning && isCounted)
-        if (exact !== counted) link.send(exact, time, sender.time, false)
+        link.send(counted, sender, isRunning && isCounted)
+        if (exact !== counted) link.send(exact, sender, false)
       }
     }
   }

@@ -2,6 +2,7 @@ import type { SequencedMessage } from '../../../gen/totem/types.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { key } from '../../../src/core/value.ts'
 import { valueMask } from '../../../src/trace/masks/values.ts'
+import type { Stretch } from './stretch.ts'
 
 /** What the network did to the messages whose sender and receiver were both being recorded. */
 export interface Traffic {
@@ -17,6 +18,8 @@ export interface Traffic {
 interface Copies {
   readonly first: number
   last: number
+  /** The stretch that sent the first one. A later one may have another clock. */
+  readonly origin: Stretch
   /** The times of the first and the last one by the sender's own clock. */
   readonly firstOwn: number
   lastOwn: number
@@ -91,12 +94,14 @@ export class Link {
     return copies !== undefined && (!copies.waiting || (copies.waiting.at(-1) ?? -1) > this.#reached)
   }
 
-  send(message: number, time: number, own: number, isExpected: boolean): void {
+  send(message: number, sender: Stretch, isExpected: boolean): void {
+    const [time, own] = [sender.time + sender.offset, sender.time]
     const position = this.#positions++
     const waiting = this.#isOrdered ? [] : undefined
     const copies: Copies = this.#find(message) ?? {
       first: time,
       last: time,
+      origin: sender,
       firstOwn: own,
       lastOwn: own,
       position,
@@ -126,7 +131,7 @@ export class Link {
     time: number,
     own: number,
     isWhole: boolean,
-  ): Pick<Copies, 'first' | 'firstOwn'> | undefined {
+  ): Pick<Copies, 'first' | 'firstOwn' | 'origin'> | undefined {
     const copies = this.#find(message) as Copies
     if (copies.received >= copies.sent) {
       if (!isWhole) return undefined
