@@ -1,6 +1,7 @@
 import path from 'node:path'
 import type { ClockLink, Instant, Sample } from '../../../../src/trace/instants.ts'
 import type { Stretch } from '../stretch.ts'
+import { Standstills } from './standstills.ts'
 
 /** Of the messages between two clocks within this time, the fastest is kept. */
 const sampleMs = 5000
@@ -21,9 +22,12 @@ export function instantOf({ header, at, clockStep }: Stretch, time: number): Ins
 /** Orders the readings of different clocks, by the messages between them and the drift that is possible since. */
 export class Clocks {
   readonly #samples = new Map<string, Map<string, Sample[]>>()
+  readonly #standstills = new Standstills()
 
   note(from: Instant, to: Instant): void {
     if (from.clock === to.clock) return
+    this.#standstills.note(from)
+    this.#standstills.note(to)
     const links = this.#samples.get(from.clock) ?? new Map<string, Sample[]>()
     const samples = links.get(to.clock) ?? []
     this.#samples.set(from.clock, links.set(to.clock, samples))
@@ -43,7 +47,7 @@ export class Clocks {
       changed = new Set()
       for (const one of from)
         for (const [to, samples] of this.#samples.get(one) ?? []) {
-          const bound = latestBy(samples, latest.get(one) as number)
+          const bound = this.#latestBy(samples, one, to, latest.get(one) as number)
           if (to !== clock && bound < (latest.get(to) ?? Infinity) && changed.add(to)) latest.set(to, bound)
         }
     }
@@ -56,6 +60,7 @@ export class Clocks {
 
   /** Adds the messages of another recording. */
   add(other: Clocks): void {
+    this.#standstills.add(other.#standstills)
     for (const [from, links] of other.#samples)
       for (const [to, samples] of links) {
         const own = this.#samples.get(from) ?? new Map<string, Sample[]>()
@@ -63,19 +68,28 @@ export class Clocks {
         this.#samples.set(from, own.set(to, all))
       }
   }
+
+  /** The latest time that the receiver's clock can have shown when the sender's showed `time`. */
+  #latestBy(samples: readonly Sample[], sender: string, receiver: string, time: number): number {
+    const bounds = nearest(samples, time).map(({ sent, received }) => {
+      const bound = received + time - sent + drift * Math.abs(time - sent)
+      if (sent < time) return this.#standstills.within(sender, sent, time) ? Infinity : bound
+      return this.#standstills.within(receiver, bound, received) ? received : bound
+    })
+    return Math.min(...bounds)
+  }
 }
 
 /** Thins out the older half. */
 const isKept = (_: Sample, index: number): boolean => index > maxSamples / 2 || index % 2 === 0
 
-/** The latest time that the receiver's clock can have shown when the sender's showed `time`. */
-function latestBy(samples: readonly Sample[], time: number): number {
+/** The few samples that were sent just before and after a time. */
+function nearest(samples: readonly Sample[], time: number): Sample[] {
   let [low, high] = [0, samples.length]
   while (low < high) {
     const middle = (low + high) >> 1
     if ((samples[middle] as Sample).sent < time) low = middle + 1
     else high = middle
   }
-  const near = samples.slice(Math.max(0, low - 4), low + 4)
-  return Math.min(...near.map(({ sent, received }) => received + time - sent + drift * Math.abs(time - sent)))
+  return samples.slice(Math.max(0, low - 4), low + 4)
 }
