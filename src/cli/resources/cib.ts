@@ -3,10 +3,10 @@ import { printVerbatim, readVerbatim } from '../../formats/cib/verbatim.ts'
 import { type Element, limits, readXml } from '../../formats/cib/xml.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { xmlTextIn } from '../../formats/input/xml-text.ts'
-import { Refusal } from '../../runtime/control/control.ts'
+import { isRefusal, Refusal } from '../../runtime/control/control.ts'
 import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
-import type { Ask } from '../shared/live.ts'
+import type { Ask, NodeRequest } from '../shared/live.ts'
 import { type CibChange, checkedCib, cibChange, codes, Misuse, positionedIn } from './change.ts'
 import type { GuardOptions } from './configure/guards.ts'
 
@@ -65,7 +65,17 @@ export async function replace(node: Ask, options: EditOptions, file: string): Pr
   const root = readXml(text, file).root as Element
   const epoch = options.ifEpoch ?? (options.force ? undefined : epochOf(root, file))
   const request = { do: 'cib-replace', cib: withoutStatus(text, root), ...editOf(options), epoch } as const
-  return edit(node, cibChange(request, inFile(file), 'checked'), forced(options))
+  const ask = options.ifEpoch === undefined ? besideAgents(node) : node
+  return edit(ask, cibChange(request, inFile(file), 'checked'), forced(options))
+}
+
+/** Repeats a stale replacement, and lets the node keep what agents have written since the export. */
+function besideAgents(node: Ask): Ask {
+  return <Answer>(request: NodeRequest, timeoutMs?: number) =>
+    node<Answer>(request, timeoutMs).catch((error: unknown) => {
+      if (request.do !== 'cib-replace' || !isRefusal(error, 'stale')) throw error
+      return node<Answer>({ ...request, besideAgents: true }, timeoutMs)
+    })
 }
 
 export function patch(node: Ask, options: EditOptions, file: string): Promise<number> {

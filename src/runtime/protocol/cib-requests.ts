@@ -21,7 +21,8 @@ export const value = text(
 export const cibVerbs = {
   /** With `epoch`, a version from the history. */
   cib: { status: optional(flag), epoch: optional(epoch) },
-  'cib-replace': { cib: text('the text of a CIB'), ...change },
+  /** With `besideAgents`, the values that agents have written since `epoch` stay, and do not make the change stale. */
+  'cib-replace': { cib: text('the text of a CIB'), besideAgents: optional(flag), ...change },
   /** Without `epoch`, the patch's own source version counts, unless `force` is set. */
   'cib-patch': { patch: text('the text of a patchset'), force: optional(flag), ...change },
   'cib-attribute': {

@@ -7,7 +7,10 @@ import { withValue } from '../../../policy/edits/values.ts'
 import { cib, trial } from '../../../runtime/resources/testing/cib.ts'
 import { operated } from './testing/operated.ts'
 
-const { node, done, exported, tool } = operated({ beforeEach, afterEach }, cib(trial('web') + trial('db')))
+const { node, typed, done, exported, saved, refused, tool } = operated(
+  { beforeEach, afterEach },
+  cib(trial('web') + trial('db')),
+)
 const score = (value: number): Promise<void> => tool(`crm_attribute -l forever -n lag -v ${value}`, 'db')
 
 test("the values of agents do not push an operator's change out of the history", async () => {
@@ -33,6 +36,55 @@ test.each([
   await meanwhile()
   const answer = await node().resources.requests['cib-patch']({ do: 'cib-patch', patch, epoch: 0 }, 0)
   expect([answer.code, (await exported()).includes('priority')]).toEqual([code, code === undefined])
+})
+
+const edited = async (): Promise<string> =>
+  (await exported()).replace(
+    '<constraints/>',
+    '<constraints><rsc_location id="mine" rsc="web" node="alpha" score="7"/></constraints>',
+  )
+
+test('a replacement keeps what agents have written since the export', async () => {
+  await score(1)
+  await tool('crm_attribute -l forever -n gone -v 1', 'db')
+  const file = saved(await edited())
+  await score(2)
+  await tool('crm_attribute -l forever -n gone -D', 'db')
+  await tool('crm_attribute -t crm_config -s db_replication -n primary -v alpha', 'db')
+  await refused(`cib replace ${file} --if-epoch 2`, 'stale version')
+  expect(await done(`cib replace ${file} --dry-run`)).toMatch(/^\+ location mine/)
+  await done(`cib replace ${file}`)
+  expect(await exported()).toMatch(/name="primary" value="alpha".*name="lag" value="2".*written by agent.*id="mine"/s)
+  expect(await exported()).not.toContain('gone')
+})
+
+test('a replacement does not bring back a value from the middle of a run, although the run has returned to its first', async () => {
+  for (const value of [1, 2]) await score(value)
+  const file = saved(await edited())
+  for (const value of [3, 1]) await score(value)
+  expect((await typed(`cib replace ${file}`)).stderr).toContain('lag of alpha keeps its present value')
+  expect(await exported()).toMatch(/name="lag" value="1".*id="mine"/s)
+})
+
+test('a replacement can edit the value of an agent, unless the agent has changed it too', async () => {
+  const withLag = async (value: number): Promise<string> =>
+    saved((await exported()).replace(/name="lag" value="\d+"/, `name="lag" value="${value}"`))
+  await score(1)
+  const first = await withLag(8)
+  await tool('crm_attribute -l forever -n other -v 1', 'db')
+  await done(`cib replace ${first}`)
+  expect(await exported()).toMatch(/name="lag" value="8".*name="other"/s)
+  const second = await withLag(9)
+  await score(2)
+  await refused(`cib replace ${second}`, 'the file changes lag of alpha, which an agent has written')
+})
+
+test("a replacement is stale after an operator's change between those of agents", async () => {
+  const file = saved(await edited())
+  await score(1)
+  await done('resource disable db')
+  await score(2)
+  await refused(`cib replace ${file}`, 'stale version')
 })
 
 // Two members whose logs differ at one revision would report a conflict.

@@ -45,8 +45,8 @@ export interface EditRequest extends Strictness {
   readonly summary: string
   /** The change is refused as stale unless the CIB has this epoch. */
   readonly epoch?: number | undefined
-  /** Waives `epoch` if it accepts the present CIB. */
-  readonly stillApplies?: ((root: Element) => boolean) | undefined
+  /** Waives `epoch` if it accepts the present CIB. With `isAmbiguous`, the client may have read a dropped CIB of that epoch. */
+  readonly stillApplies?: ((root: Element, isAmbiguous: boolean) => boolean) | undefined
   /** Receives the exported CIB, and is called again after a conflicting write. If it returns its argument, no revision is made. */
   readonly change: (root: Element) => Element | Refused
   /** A plan that takes too long is only a warning. */
@@ -158,7 +158,9 @@ export function createEditor(
   /** The basis is compared only if the epoch does not decide, because that takes time. */
   function fitIn(now: Configuration, { epoch = -1, stillApplies }: EditRequest): Fit {
     const judge = (hasSameBasis: boolean): Fit => fitOf(epoch, epochOf(now), new List(dropped), hasSameBasis)
-    return epoch < 0 || judge(false) === 'Applies' ? 'Applies' : judge(stillApplies?.(exported(now)) === true)
+    if (epoch < 0 || judge(false) === 'Applies') return 'Applies'
+    const isAmbiguous = fitOf(epoch, epoch, new List(dropped), false) === 'Ambiguous'
+    return judge(stillApplies?.(exported(now), isAmbiguous) === true)
   }
 
   /** An empty change passes the turn on to a node that waits for it. */
@@ -226,7 +228,8 @@ export function createEditor(
     current: () => exported(configuration()),
     preview: async request => {
       const epoch = epochOf(configuration())
-      const made = (request.epoch ?? epoch) === epoch ? await prepare(configuration(), request) : stale(request, epoch)
+      const fits = request.epoch === epoch || fitIn(configuration(), request) === 'Applies'
+      const made = fits ? await prepare(configuration(), request) : stale(request, epoch)
       if ('error' in made) return made
       const reloads = 'cluster' in made ? await reloadsBetween(cluster(), made.cluster, made.changed, metadataOf) : []
       const root = 'cluster' in made ? withNodesFrom(made.cluster, made.result) : made.result

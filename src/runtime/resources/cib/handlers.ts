@@ -17,8 +17,9 @@ import type { RequestsOptions } from '../requests.ts'
 import { withStatus } from '../status-xml.ts'
 import { accessDenied } from './access.ts'
 import { epochOfPatch, parsed, patched, patchSummary, rolledBack } from './changes.ts'
-import type { Editor, EditRequest, EditResult } from './editor.ts'
+import type { Editor, EditRequest, EditResult, Preview } from './editor.ts'
 import { epochOf, exportedAt, oldestEpoch } from './export.ts'
+import { haveOnlyAgentsWritten, withValuesOfAgents } from './late-replacement.ts'
 
 /** The answer to `cib-history`, the newest change first. `oldest` is the earliest epoch that can be restored; `at` is in seconds. */
 export type CibHistory = {
@@ -46,11 +47,23 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       const root = exportedAt(configuration(), epoch)
       return 'error' in root ? root : { xml: printVerbatim(status ? withStatus(root, node, state()) : root), epoch }
     },
-    'cib-replace': ({ cib, epoch, dryRun, checkAgents, summary = 'replace' }) => {
-      const root = parsed(cib)
+    'cib-replace': async ({ cib, epoch, besideAgents, dryRun, checkAgents, summary = 'replace' }) => {
+      const file = parsed(cib)
+      if ('error' in file) return file
+      let notes: readonly string[] = []
+      const since = besideAgents ? epoch : undefined
+      const stillApplies: EditRequest['stillApplies'] = (_, isAmbiguous) =>
+        since !== undefined && !isAmbiguous && haveOnlyAgentsWritten(configuration(), since)
+      const change: EditRequest['change'] = root => {
+        if (since === undefined || since === epochOf(configuration())) return file
+        const merged = withValuesOfAgents(file, since, configuration(), root)
+        if ('error' in merged) return merged
+        notes = merged.warnings
+        return merged.root
+      }
       // `--force` switches the check of agents off. Other clients leave that field out.
       const request = { summary, epoch, checkAgents, whole: true, acceptsCost: checkAgents === false }
-      return 'error' in root ? root : submit(dryRun, { ...request, change: () => root })
+      return withWarnings(await submit(dryRun, { ...request, stillApplies, change }), notes)
     },
     'cib-patch': async ({ patch: text, epoch: given, force, dryRun, checkAgents, summary }) => {
       const patch = parsed(text)
@@ -76,7 +89,7 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       setPair(editor, { ...pair, node: pair.node ?? nameIn(configuration().cluster, node.self) }),
     'cib-access': ({ user }) => {
       const error = accessDenied(user, () => bare(editor.current()))
-      return error === undefined ? { done: true } : { error }
+      return error === undefined ? { done: true } : { error, code: 'denied' }
     },
     'cib-history': () => historyOf(editor),
     'cib-rollback': async ({ to, epoch, dryRun, checkAgents, summary = `rollback to epoch ${to}` }) => {
@@ -95,12 +108,15 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
           return checkAgents ? { error: error.message } : withClusterHoldsOf(root, next, {})
         }
       }
-      const result = await submit(dryRun, { summary, epoch, checkAgents, restores: true, change })
-      return 'error' in result || notes.length === 0
-        ? result
-        : { ...result, warnings: [...(result.warnings ?? []), ...notes] }
+      return withWarnings(await submit(dryRun, { summary, epoch, checkAgents, restores: true, change }), notes)
     },
   }
+}
+
+function withWarnings(result: EditResult | Preview, more: readonly string[]): EditResult | Preview {
+  return 'error' in result || more.length === 0
+    ? result
+    : { ...result, warnings: [...(result.warnings ?? []), ...more] }
 }
 
 function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: string | undefined }): Promise<EditResult> {
@@ -118,7 +134,9 @@ function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: strin
   return edit({
     summary: isRoutine ? routineSummary : summary,
     change: root =>
-      section === 'nodes' && !findNode(root, node) ? { error: `there is no node ${node}` } : changed(root),
+      section === 'nodes' && !findNode(root, node)
+        ? { error: `there is no node ${node}`, code: 'not-found' }
+        : changed(root),
   })
 }
 
