@@ -288,7 +288,7 @@ export const agent: Noun = new Noun('agent', 'list and describe agents, and conf
         'create-alert <id> <path> [settings...]',
         "call this program at each event; the settings have crmsh's syntax",
         'muster agent create-alert log /usr/local/bin/alert_file.sh to /var/log/cluster-alerts',
-      ),
+      ).option(...force),
     ),
     onNode(
       query(

@@ -1,7 +1,7 @@
 import type { Proposal } from '../../advise/cib/dry-run/dry-run.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Element } from '../../formats/cib/xml.ts'
-import { WrongRequest } from '../../policy/wrong-request.ts'
+import { codeOf, WrongRequest } from '../../policy/wrong-request.ts'
 import { type PlacementChange, placementLines } from '../../report/placement-changes.ts'
 import { failedOperationText, problemTexts } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
@@ -270,8 +270,10 @@ export async function withErrorReport(
     const refused = error instanceof Refusal || error instanceof WrongRequest
     if (!refused && !(error instanceof Misuse || error instanceof Unreachable)) throw error
     if (error.message !== '') process.stderr.write(`muster ${verb}: ${error.message}\n`)
-    if (json && error instanceof Refusal)
-      process.stdout.write(`${JSON.stringify({ error: error.message, code: error.code })}\n`)
+    if (json && refused) {
+      const code = error instanceof Refusal ? error.code : codeOf(error)
+      process.stdout.write(`${JSON.stringify({ error: error.message, code })}\n`)
+    }
     return refused ? codes.refused : codes.misuse
   }
 }

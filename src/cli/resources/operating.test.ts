@@ -106,7 +106,7 @@ describe('a change is refused, and changes nothing', () => {
     for (const [agent, file] of [
       ['class="ocf" provider="heartbeat" type="ngnix"', 'resource.d/heartbeat/ngnix'],
       ['class="lsb" type="ngnix"', 'ngnix'],
-      ['class="stonith" type="fence_lba"', 'fence_lba'],
+      ['class="stonith" type="fence_lba"', 'sbin/fence_lba'],
     ])
       await refused(
         `cib patch ${patchOf(creating(`<primitive id="new" ${agent}/>`))}`,

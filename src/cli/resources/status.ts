@@ -1,5 +1,5 @@
 import { fenceHistoryText, problemTexts, resourcesLine, resourcesText } from '../../report/resources-text.ts'
-import { Refusal } from '../../runtime/control/control.ts'
+import { isRefusal } from '../../runtime/control/control.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
@@ -19,7 +19,7 @@ export async function status(node: Ask, options: StatusOptions): Promise<number>
   if (options.watch) return follow(node, options)
   const timeout = timeoutMsOf(options)
   const timedOut = (error: Error): boolean => {
-    if (!(error instanceof Refusal)) throw error
+    if (!isRefusal(error, 'timeout')) throw error
     process.stderr.write(`muster resource: ${error.message}\n`)
     return true
   }

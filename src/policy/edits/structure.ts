@@ -11,7 +11,7 @@ import {
 } from '../../formats/cib/crm/objects.ts'
 import { element, isElement } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { unknownName, WrongRequest } from '../wrong-request.ts'
+import { UnknownName, unknownName, WrongRequest } from '../wrong-request.ts'
 import { keepingHolds } from './holds.ts'
 import { idOf, isClone, lineageOf, membersOf, nodeIn, unameOf, withSection } from './tree.ts'
 
@@ -122,7 +122,7 @@ export function withLevel(root: Element, node: string, index: number, devices: r
 
 export function withoutLevel(root: Element, target: string, index: number): Element {
   return withSection(root, topology, all => {
-    if (!all.some(isLevel(target, index))) throw new WrongRequest(`${target} has no level ${index}`)
+    if (!all.some(isLevel(target, index))) throw new UnknownName(`${target} has no level ${index}`)
     return all.filter(one => !isLevel(target, index)(one))
   })
 }

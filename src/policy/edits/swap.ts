@@ -4,7 +4,7 @@ import { differenceOf } from '../../formats/cib/crm/difference.ts'
 import { diffOf } from '../../formats/cib/patchset.ts'
 import { printVerbatim } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
-import { WrongRequest } from '../wrong-request.ts'
+import { Conflict } from '../wrong-request.ts'
 import { basisOf } from './basis.ts'
 import { fitted } from './fit.ts'
 import type { Edit } from './tree.ts'
@@ -33,7 +33,7 @@ export async function swapped<Result>(store: Store<Result>, agreed: Agreed): Pro
     root = await store.read()
     next = rebased(agreed, root)
   }
-  throw new WrongRequest(`other changes of the CIB came first ${attempts} times. Nothing was changed`)
+  throw new Conflict(`other changes of the CIB came first ${attempts} times. Nothing was changed`)
 }
 
 export function patchBetween(before: Element, after: Element): string {
@@ -46,7 +46,7 @@ export function rebased({ before, after, edit }: Agreed, root: Element): Element
   const [wanted, found] = [changesBetween(before, after), changesBetween(root, next)]
   // The other change may have been the same.
   if (next === root || found === wanted) return next
-  throw new WrongRequest(
+  throw new Conflict(
     'the configuration has changed meanwhile, and this would undo or alter that. Nothing was changed. See muster cib history, and try again',
   )
 }

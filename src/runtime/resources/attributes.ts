@@ -125,7 +125,7 @@ export function attributeRequests(
   async function set(request: Update): Promise<Json> {
     const { name, dampen = null } = request
     const target = request.node === undefined ? node.self : idOf(request.node)
-    if (target === undefined) return { error: `there is no node ${request.node}` }
+    if (target === undefined) return { error: `there is no node ${request.node}`, code: 'not-found' }
     if (isMask(name, request.value ?? '')) return { error: maskError(name) }
     const id = ++count
     const answer = new Promise<UpdateResult>(resolve => waiting.set(id, resolve))

@@ -61,7 +61,7 @@ export function fenceRequests(
   async function fence(name: string, action: string, delay: number): Promise<Json> {
     const ids = cluster().hosts.keys
     const target = ids.find(id => nameIn(cluster(), id) === name) ?? ids.find(id => String(id) === name)
-    if (target === undefined) return { error: `there is no node ${printable(name)}` }
+    if (target === undefined) return { error: `there is no node ${printable(name)}`, code: 'not-found' }
     if (delay > 0 && (await watchHistory(target, action)(delay * 1000))) return { done: true }
     for (let earlier = open.get(target); earlier; earlier = open.get(target)) {
       if (alsoAnswers(earlier.action, action)) return earlier.answer

@@ -83,6 +83,7 @@ export function problemsOf(node: Node, state: NodeState, status: ShownStatus, lo
         unsharedFailures(controller, node.self).map(one => one.name),
       ),
       ...resourceTexts(status),
+      ...(optionsOf(cluster.cib).stopAll ? [stopAllText] : []),
       ...listed('Stopped, while a fenced node has not returned', stoppedAfterLoss(node, state, cluster.cib, status)),
       ...listed('Active without their tickets, perhaps beside another site', frozenIn(cluster.cib, status)),
     ],
@@ -141,6 +142,9 @@ function fencingTexts(
 
 export const noDeviceText =
   'Nothing starts: fencing is enabled, and there is no fence device. Configure one, or stonith-enabled=false'
+
+export const stopAllText =
+  'Everything is stopped: stop-all-resources is on. To end that: muster property set stop-all-resources='
 
 export function fencingFailures(node: Node, state: NodeState): string[] {
   const rotations = machineState(node, state, 'FenceScheduler')?.rotations.values ?? []

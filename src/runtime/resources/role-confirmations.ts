@@ -47,7 +47,7 @@ export function roleConfirmations(
     const { roles } = controller()
     const ids = cluster().hosts.keys
     const node = ids.find(id => nameIn(cluster(), id) === request.node) ?? ids.find(id => String(id) === request.node)
-    if (node === undefined) return { error: `there is no node ${request.node}` }
+    if (node === undefined) return { error: `there is no node ${request.node}`, code: 'not-found' }
     const [, resource = request.resource, number] = /^(.+):(\d{1,9})$/.exec(request.resource) ?? []
     const role = request.role === 'stopped' ? stopped : started
     const confirmation: RoleConfirmation = rec({

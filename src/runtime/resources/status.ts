@@ -28,7 +28,7 @@ import { configurationOf } from './configuration.ts'
 import { deletionNotes } from './deletion-notes.ts'
 import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
 import { coverageNotes } from './fence-coverage.ts'
-import { fencingFailures, type LocalConditions, noDeviceText, type Problem, problemsOf } from './health.ts'
+import { fencingFailures, type LocalConditions, noDeviceText, type Problem, problemsOf, stopAllText } from './health.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
@@ -258,7 +258,7 @@ function notesOn(cib: Cib, hosts: readonly SchedulerNode[], startingUp: boolean)
       ? [`Resources are recovered after ${abridgedList(lost)} ${lost.length > 1 ? 'have' : 'has'} been fenced`]
       : []),
     ...(maintenance ? ['Nothing is started or stopped: maintenance-mode is on'] : []),
-    ...(stopAll ? ['Everything is stopped: stop-all-resources is on'] : []),
+    ...(stopAll ? [stopAllText] : []),
   ]
 }
 

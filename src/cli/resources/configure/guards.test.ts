@@ -1,3 +1,5 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { readXml } from '../../../formats/cib/xml.ts'
 import { racesUndelayed } from '../../../policy/edits/fence-race.ts'
@@ -98,4 +100,32 @@ test('XML deletes nothing unless it is allowed to, and --wait fails while a dele
   await refused(`cib replace ${saved(emptied)}`, 'this would delete web')
   const { status, stderr } = await typed(`cib replace ${saved(emptied)} --allow-delete --wait`)
   expect([status, stderr]).toEqual([3, expect.stringContaining('web is deleted, but still active on alpha')])
+})
+
+test('the parameters of a Linux-HA plugin are checked', async () => {
+  const [plugin, folder] = ['stonith:external/ipmi', path.join(node().folder, 'lib/stonith/plugins/external')]
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(path.join(folder, 'ipmi'), '#!/bin/sh\n', { mode: 0o755 })
+  node().results.set('meta-data stonith::external/ipmi', Promise.resolve({ status: 0, code: 0, output: metadata }))
+  await refused(`fence create power ${plugin} prot=1 pcmk_host_list=alpha`, 'has no parameter prot; did you mean port?')
+})
+
+test('an alert needs a program that can run, unless it is forced', async () => {
+  const missing = path.join(node().folder, 'missing')
+  await refused(`agent create-alert mail ${missing}`, `mail: ${missing} does not exist on this node`)
+  await refused(`agent create-alert mail ${saved('')}`, 'is not an executable file')
+  await done(`agent create-alert mail ${missing} --force`)
+  await done(`agent create-alert other ${process.execPath}`)
+})
+
+test.each([
+  ['resource set wbe port=1', 'not-found'],
+  ['resource delete wbe', 'not-found'],
+  ['constraint delete wbe', 'not-found'],
+  ['agent delete-alert mail', 'not-found'],
+  ['fence reboot omega', 'not-found'],
+  ['resource confirm web omega Stopped', 'not-found'],
+  ['resource create web ocf:muster:Trial', 'failed'],
+])('with --json, %s has the code %s', async (line, code) => {
+  expect(JSON.parse((await typed(`${line} --json`)).stdout)).toMatchObject({ code })
 })

@@ -6,6 +6,7 @@ import { metaOptions, operationOptions } from '../../../formats/cib/option-names
 import { descendants } from '../../../formats/cib/text/elements.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import { statsOf } from '../../../formats/input/files.ts'
 import { nearest } from '../../../formats/nearest.ts'
 import { type Document, documentOf, resolved, resolvedChildren } from '../../../policy/document.ts'
 import { devicesIn } from '../../../policy/edits/structure.ts'
@@ -64,12 +65,23 @@ function checkerOf(root: Element, agents: Agents): (one: CibObject) => Promise<M
 
   return async one => [
     ...(one.element.name === 'primitive' ? await ofAgent(one.element) : []),
+    ...(one.element.name === 'alert' ? missingProgram(one.element) : []),
     ...ignoredOptions(one),
     ...descendants(one.element).flatMap(at => [
       ...(at.name === 'op' ? ofOperation(at, keyOf(one)) : []),
       ...unknown(at, 'there is no node', [at.attributes.node ?? at.attributes.target], nodes),
       ...unknown(at, 'there is no fence device', at.attributes.devices?.split(',') ?? [], devices),
     ]),
+  ]
+}
+
+/** A command runs on the machine of its node, so it sees the same files. */
+function missingProgram(at: Element): Mistake[] {
+  const { path = '' } = at.attributes
+  const stats = statsOf(path)
+  if (stats?.isFile() && (stats.mode & 0o111) !== 0) return []
+  return [
+    { at, message: `${idOf(at)}: ${path} ${stats ? 'is not an executable file' : 'does not exist'} on this node` },
   ]
 }
 

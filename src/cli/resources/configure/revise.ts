@@ -167,7 +167,7 @@ export async function reviseOnNode(
   async function make(): Promise<ChangeResult> {
     await obtainConsent(losses, options)
     if (losses.length > 0 && !options.allowDelete && lossesOf(await drafted()).join() !== losses.join())
-      throw new Refusal('the configuration has changed meanwhile. Nothing was changed; see muster cib history')
+      throw new Refusal('the configuration has changed meanwhile. Nothing was changed; see muster cib history', 'stale')
     const made = await change.make(node)
     return warnings.length > 0 ? { ...made, warnings: [...(made.warnings ?? []), ...warnings] } : made
   }

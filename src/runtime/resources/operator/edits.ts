@@ -7,7 +7,7 @@ import { disabled, enabled, inMaintenance } from '../../../policy/edits/roles.ts
 import { withStandby } from '../../../policy/edits/standby.ts'
 import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
 import { type Pair, type ValueSet, withPair, withValue } from '../../../policy/edits/values.ts'
-import { UnknownName, WrongRequest } from '../../../policy/wrong-request.ts'
+import { codeOf, WrongRequest } from '../../../policy/wrong-request.ts'
 import type { Request } from '../../protocol/request.ts'
 import type { EditRequest } from '../cib/editor.ts'
 
@@ -22,8 +22,7 @@ export function asChange(edit: Edit, prepare: Edit = root => root): EditRequest[
       // A command that is repeated makes no revision.
       return configurationIn(result) === configurationIn(root) ? root : result
     } catch (error) {
-      if (error instanceof UnknownName) return { error: error.message, code: 'not-found' }
-      if (error instanceof WrongRequest) return { error: error.message }
+      if (error instanceof WrongRequest) return { error: error.message, code: codeOf(error) }
       throw error
     }
   }

@@ -59,7 +59,7 @@ export async function loneNode(cib: string, options: Pick<RequestsOptions, 'chec
   const paths = {
     find: findIn,
     ocfRoots: [folder],
-    fenceFolders: [folder],
+    fenceFolders: [path.join(folder, 'sbin')],
     ownUnits: [],
     environment: {},
     initFolder: folder,
