@@ -69,7 +69,7 @@ test.each([
   [`${gate}${power}fencing_topology gate,power`, /holds/],
   ['primitive dump stonith:fence_kdump', /violated.*dump cannot fence alone/],
   ['primitive dog stonith:fence_watchdog', /violated.*dog cannot fence alone/],
-  ['primitive dog stonith:fence_watchdog\nproperty stonith-watchdog-timeout=10', /holds/],
+  ['node 3: c\nprimitive dog stonith:fence_watchdog\nproperty stonith-watchdog-timeout=10', /holds/],
 ])('devices that cannot fence alone %#', async (text, expected) => {
   expect(await report(pair + web + text)).toMatch(expected)
 })

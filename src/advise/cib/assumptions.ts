@@ -10,6 +10,7 @@ import { isPromotable, outermost } from './configured.ts'
 import { some } from './finding.ts'
 import { type Replication, replicationOf } from './hana.ts'
 import type { Surroundings } from './search/cluster-search.ts'
+import { pingAttributes } from './search/site.ts'
 import type { Subject } from './subject.ts'
 import { votingOfConf, votingOfText } from './voting.ts'
 
@@ -18,6 +19,8 @@ export type Assumption =
   | { readonly kind: 'agents' | 'devices' | 'two-node' | 'majority' | 'quorum-device' }
   /** Location rules test these node attributes, and the input shows none: `pcs config` omits them. */
   | { readonly kind: 'attributes'; readonly names: readonly string[] }
+  /** Location rules test these node attributes, which ping resources set. */
+  | { readonly kind: 'connectivity'; readonly names: readonly string[] }
   /** `file` is absent if the text of the CIB has the settings. */
   | { readonly kind: 'quorum'; readonly file?: string }
   /** The input has no promotion scores of these primitives, and shows no promoted instance unless `isRoleKnown`. */
@@ -52,15 +55,18 @@ export function premisesOf(subject: Subject, diagnostics: readonly CibDiagnostic
   }
 }
 
-function ofAttributes({ locations, input }: Subject): Assumption[] {
+function ofAttributes({ locations, document, input }: Subject): Assumption[] {
   const tested = (rule: Rule): readonly string[] =>
     rule.kind === 'Attribute' ? [rule.name] : 'parts' in rule ? rule.parts.items.flatMap(tested) : []
   const sets = input.cib.nodes.items.flatMap(one => [...one.permanent, ...one.transient])
   const shown = new Set(sets.flatMap(one => one.values.keys))
-  const names = [...new Set(locations.flatMap(one => tested(one.rule)))].filter(
-    one => !one.startsWith('#') && !shown.has(one),
-  )
-  return names.length > 0 ? [{ kind: 'attributes', names }] : []
+  const supplied = new Set(pingAttributes(document, input).flatMap(one => one.values.keys))
+  const names = [...new Set(locations.flatMap(one => tested(one.rule)))].filter(one => !one.startsWith('#'))
+  const all = [
+    { kind: 'connectivity', names: names.filter(one => supplied.has(one)) },
+    { kind: 'attributes', names: names.filter(one => !supplied.has(one) && !shown.has(one)) },
+  ] as const
+  return all.filter(one => one.names.length > 0)
 }
 
 function ofQuorum(subject: Subject, diagnostics: readonly CibDiagnostic[], { conf, quorum }: QuorumSources): Premises {
@@ -135,6 +141,8 @@ export function assumptionText(one: Assumption): string {
       return 'the quorum device votes for the nodes that remain'
     case 'attributes':
       return `no node has a value of ${some(one.names)}, since the input shows none`
+    case 'connectivity':
+      return `${some(one.names)} shows that each node reaches all pinged hosts, unless the status records another value`
     case 'promotion':
       return `any node may promote ${some(one.names)}`
     case 'replication': {

@@ -53,7 +53,11 @@ test.each<[string, Parts, RegExp]>([
     { constraints: location('l', 'power', 'a') },
     /^error fenced: b cannot be fenced.*banned/,
   ],
-  ['a watchdog', { devices: '', options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10' } }, /^$/],
+  [
+    'a watchdog',
+    { nodes: ['a', 'b', 'c'], devices: '', options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10' } },
+    /^$/,
+  ],
   [
     'a ban',
     { constraints: location('l', 'web', 'a') },

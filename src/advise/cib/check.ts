@@ -20,6 +20,7 @@ import { limitationsOf } from '../../policy/support/limitations.ts'
 import { count } from '../../report/check-text.ts'
 import { bySeverity } from '../../report/severity.ts'
 import type { Accepted } from '../corosync/accepted.ts'
+import { agentRefusals } from './agent-refusals.ts'
 import { guessedRoles, type Premises, premisesOf, type QuorumSources } from './assumptions.ts'
 import { constraintFindings } from './constraints.ts'
 import { contradictionFindings } from './contradictions.ts'
@@ -117,6 +118,7 @@ export async function checkCib(
     ticketFindings,
     timeoutFindings,
   ]
+  const unshown = new Set(diagnostics.flatMap(({ assumed, names = [] }) => (assumed === 'other' ? names : [])))
   const hasNodes = subject.clusterNodes.length > 0
   const advised = [
     ...(options.xml ? schemaFindings(options.xml) : []),
@@ -124,6 +126,7 @@ export async function checkCib(
     ...quorumFindings(overview),
     ...witnessed.findings,
     ...staticChecks.flatMap(find => find(subject)),
+    ...agentRefusals(subject, unshown),
   ]
     .filter(one => !isStatusOnly || one.property !== 'forgiven')
     // Notes would mostly be about the effects of the misspelling.

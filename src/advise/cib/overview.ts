@@ -1,7 +1,7 @@
 import type { StepCommand } from '../../../gen/cluster/steps.ts'
 import { reasonsOf } from '../../../gen/policy/assign/node-scores.ts'
 import type { ColocationConstraint } from '../../../gen/policy/cib.ts'
-import { promoted, type SchedulerState, unpromoted } from '../../../gen/policy/state.ts'
+import { promoted, type SchedulerState, type ScoreReason, unpromoted } from '../../../gen/policy/state.ts'
 import { confirms, type Fencer, kills } from '../../../gen/survival/fencer.ts'
 import type { ReactionResult } from '../../../gen/survival/properties.ts'
 import { isUp, kindOf } from '../../../gen/survival/situation.ts'
@@ -92,7 +92,7 @@ function lossOf(host: number, { at, survey, finish, done }: ReactionResult, fenc
   }
 }
 
-/** The reasons for each placement: colocations, or else location constraints, or else stickiness. A group's members share them. */
+/** The reasons for each placement: its own colocations, or else the scores that favour its node. A group's members share them. */
 function placementReasons(
   { services, available }: Survey,
   work: SchedulerState,
@@ -117,20 +117,36 @@ function placementReasons(
       one => [subject.ends(one)[1], `${one.score < 0 ? 'away from' : 'with'} ${subject.ends(one)[0]}`] as const,
     ),
   )
-  const locations = new Set(subject.locations.map(one => one.name))
-  const scored = edgesOf(
+  const constraints = new Set([...subject.locations, ...subject.colocations].map(one => one.name))
+  const favouring = edgesOf(
     services.values.flatMap(({ instance, hosts, top }) =>
-      reasonsOf(work, instance).items.flatMap(one =>
-        one.score > 0 && hosts.has(one.host) ? [[top, one.because] as const] : [],
-      ),
+      hosts.items.slice(0, 1).flatMap(host => {
+        const rivals = available.items.filter(one => one !== host)
+        return decisive(reasonsOf(work, instance).items, host, rivals, constraints).map(one => [top, one] as const)
+      }),
     ),
   )
-  const reasonsFor = (top: string) => {
-    const own = [...new Set(scored.get(top))]
-    const placing = own.filter(one => locations.has(one))
-    return partners.get(top) ?? (placing.length > 0 ? placing : own.filter(one => one === 'stickiness'))
-  }
+  const reasonsFor = (top: string) => partners.get(top) ?? [...new Set(favouring.get(top))]
   return Object.fromEntries([...services].map(([name, { top, cloned }]) => [name, cloned ? [] : reasonsFor(top)]))
+}
+
+/** The constraints that score `host` above one of its rivals, and stickiness if the other scores alone would not keep it there. */
+function decisive(
+  scores: readonly ScoreReason[],
+  host: number,
+  rivals: readonly number[],
+  constraints: ReadonlySet<string>,
+): readonly string[] {
+  const lead = (over: number, counts: (because: string) => boolean): number =>
+    scores.reduce(
+      (sum, one) =>
+        sum + (counts(one.because) ? one.score * (Number(one.host === host) - Number(one.host === over)) : 0),
+      0,
+    )
+  const favours = (reason: string): boolean => rivals.some(rival => lead(rival, one => one === reason) > 0)
+  const placing = [...new Set(scores.map(one => one.because))].filter(one => constraints.has(one) && favours(one))
+  const sticks = favours('stickiness') && rivals.some(rival => lead(rival, one => one !== 'stickiness') <= 0)
+  return sticks ? [...placing, 'stickiness'] : placing
 }
 
 /** Describes the actions. Consecutive actions of one kind are grouped by node. */

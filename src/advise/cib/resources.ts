@@ -12,7 +12,7 @@ import {
   type Setting,
 } from './configured.ts'
 import { type CibFinding, finding, namesWithVerb, some } from './finding.ts'
-import { siteOf } from './search/site.ts'
+import { asksForWatchdog, siteOf } from './search/site.ts'
 import type { Subject } from './subject.ts'
 
 /** Finds missing settings of resources and of the cluster, and temporary ones that were left in place. */
@@ -21,6 +21,7 @@ export function resourceFindings(subject: Subject): readonly CibFinding[] {
   return [
     ...missingFenceDevice(subject),
     ...loneGates(subject),
+    ...watchdogWithoutQuorum(subject),
     ...unmanaged(subject, all),
     ...all.flatMap(unpromotable),
     ...missingMonitors(subject, all),
@@ -59,6 +60,16 @@ function loneGates(subject: Subject): readonly CibFinding[] {
       meaning,
       'put it before a power or storage fence device in one fencing level',
     ),
+  ]
+}
+
+function watchdogWithoutQuorum(subject: Subject): readonly CibFinding[] {
+  const { fencing, policy } = optionsOf(subject.input.cib)
+  if (!fencing || policy !== 'Ignore' || !asksForWatchdog(subject.input)) return []
+  const meaning =
+    "no-quorum-policy=ignore does not fit watchdog fencing. Under Pacemaker, sbd without a disk resets a node that loses quorum all the same. Muster's nodes do not arm their watchdog with this policy, so it fences none of them."
+  return [
+    finding('warning', 'fenced', subject.optionLines('no-quorum-policy'), meaning, 'remove no-quorum-policy=ignore'),
   ]
 }
 

@@ -40,7 +40,7 @@ export async function searchFindings(
     const remedy = intended ? undefined : await trials.remedy(counterexample, candidatesFor(counterexample, subject))
     if (isDisturbance(counterexample) && !remedy) continue
     reported.add(counterexample.violation.canonical)
-    all.push({ counterexample, remedy, wording: wordingOf(counterexample, remedy?.change, subject) })
+    all.push({ counterexample, remedy, wording: wordingOf(counterexample, remedy, subject) })
   }
   const findings: CibFinding[] = []
   for (const alike of edgesOf(
@@ -61,7 +61,8 @@ async function findingOf(alike: readonly Described[], subject: Subject, trials: 
   )
   const doubt =
     (await trials.confirms(counterexample)) === false ? ' This depends on how ties between equal nodes are broken.' : ''
-  const text = remedy?.change.text ?? wording.advice
+  const untried = remedy?.checked === false ? 'the limit left the candidates untried; the first is to ' : ''
+  const text = remedy ? untried + remedy.change.text : wording.advice
   return {
     property: wording.property,
     severity: wording.severity,

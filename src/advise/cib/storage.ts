@@ -3,7 +3,7 @@ import { readBoolean } from '../../formats/cib/data-types.ts'
 import { knownAgent } from '../../policy/known-agents.ts'
 import { parametersIn } from '../../policy/parameters.ts'
 import { isPromotable, outermost } from './configured.ts'
-import { type CibFinding, finding } from './finding.ts'
+import { type CibFinding, finding, some } from './finding.ts'
 import { edgesOf } from './graph.ts'
 import type { Subject } from './subject.ts'
 import type { Witnesses } from './witnesses.ts'
@@ -23,13 +23,16 @@ export function* storageFindings(subject: Subject, witnesses: Witnesses): Genera
   const reported = new Set<string>()
   for (const need of needsOf(subject)) {
     const ties = need.providers.map(provider => tiesOf(need.user, provider, subject, witnesses))
-    const best = ties.find(one => one.isColocated) ?? ties.find(one => one.isOrdered) ?? ties[0]
-    const pair = `${need.user} ${best?.provider}`
-    if (!best || ties.some(one => one.isColocated && one.isOrdered) || reported.has(pair)) {
+    // A constraint to one of several providers shows which is meant.
+    const begun = ties.filter(one => one.isColocated || one.isOrdered)
+    const candidates = begun.length > 0 ? begun : ties
+    const [first, second] = candidates
+    const pair = `${need.user} ${candidates.map(one => one.provider)}`
+    if (!first || ties.some(one => one.isColocated && one.isOrdered) || reported.has(pair)) {
       yield []
     } else {
       reported.add(pair)
-      yield [untied(need, best, subject)]
+      yield [second ? undecided(need, candidates, subject) : untied(need, first, subject)]
     }
   }
 }
@@ -62,13 +65,18 @@ function needsIn({ document, input, resources }: Subject): Need[] {
       ),
     ),
   )
+  // A promotable resource whose agent an excerpt does not show may be a further DRBD resource.
+  const unshown = [...resources.values()].flatMap(one =>
+    one.element.attributes.type === 'unknown' && isPromotable(outermost(one)) ? one.id : [],
+  )
+  const providersOf = (path: string) => provided.get(path)?.concat(path === '/dev/drbdN' ? unshown : [])
   return primitives.flatMap(({ name: user, type }) => {
     const { needs = [], provides = [] } = knownAgent(type)
     return needs.flatMap(parameter => {
       const path = parameterOf(user, parameter)
       // A mount point lies in the file system of its parent.
       const paths = ancestry(normalised(path)).slice(provides.includes(`{${parameter}}`) ? 1 : 0)
-      const providers = paths.map(one => provided.get(one)).find(one => one !== undefined) ?? []
+      const providers = paths.map(providersOf).find(one => one !== undefined) ?? []
       return providers.length > most.providers
         ? []
         : { user, parameter, path, providers: providers.filter(one => one !== user) }
@@ -127,7 +135,19 @@ function tiesOf(user: string, provider: string, subject: Subject, witnesses: Wit
   }
 }
 
-function untied({ user, parameter, path, providers }: Need, ties: Ties, subject: Subject): CibFinding {
+/** The CIB does not show which candidate provides the path, so the remedy chooses none. */
+function undecided({ user, parameter, path }: Need, candidates: readonly Ties[], subject: Subject): CibFinding {
+  const providers = candidates.map(one => one.provider)
+  const byRole = candidates.every(one => one.byRole)
+  const meaning = `${user} needs the storage of one of ${some(providers)} (${parameter}=${path}), but none of them is both kept on its node and started before it.`
+  const remedy = `find out which of them provides ${path}; colocate ${subject.top(user)} with that one${byRole ? ' in the role Promoted' : ''}, and order it after that one's ${byRole ? 'promotion' : 'start'}`
+  return {
+    ...finding('warning', 'hasStorage', subject.lines(user, ...providers), meaning, remedy),
+    names: [user, ...providers],
+  }
+}
+
+function untied({ user, parameter, path }: Need, ties: Ties, subject: Subject): CibFinding {
   const { provider, byRole, isColocated, isOrdered, opposed } = ties
   const [own, other] = [subject.top(user), subject.top(provider)]
   const lacks = [
@@ -151,8 +171,7 @@ function untied({ user, parameter, path, providers }: Need, ties: Ties, subject:
       : subject.isCloned(own) || subject.isCloned(other) || opposed.length > 0
         ? constraints
         : `${grouping}, or ${constraints}`
-  const source = providers.length > 1 ? `${provider} or another such resource` : provider
-  const meaning = `${user} needs the storage of ${source} (${parameter}=${path}), but nothing ${lacks.filter(Boolean).join(' or ')}.`
+  const meaning = `${user} needs the storage of ${provider} (${parameter}=${path}), but nothing ${lacks.filter(Boolean).join(' or ')}.`
   return {
     ...finding('warning', 'hasStorage', subject.lines(user, provider), meaning, remedy),
     names: [user, provider],

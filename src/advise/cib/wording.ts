@@ -10,8 +10,9 @@ import { whyStoppedByDesign } from './designs.ts'
 import { barsText, constraintsIn } from './event-text.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'
 import type { Counterexample } from './search/counterexamples.ts'
-import { fencingLevels } from './search/site.ts'
+import { asksForWatchdog, fencingLevels } from './search/site.ts'
 import type { Subject } from './subject.ts'
+import type { Remedy } from './trials.ts'
 
 /** The description of a violation. Violations with the same sentence become one finding that lists all their names. */
 export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lines'> {
@@ -23,20 +24,20 @@ export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lin
   readonly intended?: true
 }
 
-/** Describes the violation of a counterexample. `change` is the remedy that avoids the violation, if one was found. */
-export function wordingOf(counterexample: Counterexample, change: Change | undefined, subject: Subject): Wording {
+/** Describes the violation of a counterexample, with the remedy that was found for it. */
+export function wordingOf(counterexample: Counterexample, remedy: Remedy | undefined, subject: Subject): Wording {
   const { violation } = counterexample
   if (violation.kind === 'Stranded') return stranded(violation.lack, counterexample, subject)
   if (violation.kind === 'Unfenceable') return unfenceable(violation, counterexample, subject)
   if (violation.kind === 'FenceRace') return race(counterexample, subject)
-  const about = { names: [violation.name], lines: subject.lines(...(change?.ids ?? []), violation.name) }
+  const about = { names: [violation.name], lines: subject.lines(...(remedy?.change.ids ?? []), violation.name) }
   switch (violation.kind) {
     case 'SplitBrain':
     case 'Overlaps':
       return { ...about, ...split(counterexample, subject) }
     case 'Moved':
     case 'Restarted':
-      return { ...about, ...disturbed(counterexample, change) }
+      return { ...about, ...disturbed(counterexample, remedy?.checked ? remedy.change : undefined) }
     case 'Doubled':
       return {
         ...about,
@@ -75,15 +76,17 @@ export function wordingOf(counterexample: Counterexample, change: Change | undef
   }
 }
 
-/** Describes a healthy resource that moves or restarts. The cause of a restart is inferred from the remedy. */
+/** Describes a healthy resource that moves or restarts. The cause of a restart is inferred from a checked remedy. */
 function disturbed(
-  { violation, events }: Counterexample,
+  { violation, events, hasMovedBefore }: Counterexample,
   change: Change | undefined,
 ): Omit<Wording, 'names' | 'lines'> {
   if (violation.kind === 'Moved') {
-    const when = events.slice(-1).some(isRepair)
-      ? 'again after the fault ends (failback): a second interruption'
-      : 'away from a healthy node'
+    const when = !events.slice(-1).some(isRepair)
+      ? 'away from a healthy node'
+      : hasMovedBefore
+        ? 'again after the fault ends (failback): a second interruption'
+        : 'when the fault ends, although the fault itself caused no move'
     return {
       property: 'staysPut',
       severity: 'note',
@@ -101,7 +104,8 @@ function disturbed(
     : {
         property: 'undisturbed',
         severity: 'note',
-        sentence: names => `${restarts(names)}, only because of ordering constraint ${change?.ids[0]}.`,
+        sentence: names =>
+          `${restarts(names)}${change ? `, only because of ordering constraint ${change.ids[0]}` : ''}.`,
       }
 }
 
@@ -247,6 +251,12 @@ function split(counterexample: Counterexample, subject: Subject): Omit<Wording, 
   }
 }
 
+export const watchdogInPair = {
+  why: "watchdog fencing does not work with two_node. Under Pacemaker, sbd without a disk resets a node that loses its peer, so both go down. Muster's nodes refuse to start with a watchdog and two_node",
+  remedy:
+    'add a third node, or fence through a shared disk or a power device; under Pacemaker a quorum device (qdevice) also helps',
+} as const
+
 /** Describes a node that cannot be fenced or, with `on`, unfenced. `silent` names the unresponsive devices. */
 function unfenceable(
   { host, on, silent }: Extract<Violation, { kind: 'Unfenceable' }>,
@@ -290,6 +300,8 @@ function unfenceable(
       `${namesWithVerb(own, 'is', 'are')} disabled, or banned from the remaining nodes`,
       'enable the device, and allow it on the other nodes',
     )
+  if (!on && !scope.site.fencer.watchdog && asksForWatchdog(subject.input))
+    return worded(watchdogInPair.why, watchdogInPair.remedy)
   const devices = subject.input.resources.flatMap(({ entry }) => (entry.class === 'stonith' ? entry : []))
   const limited = devices.filter(({ type }) => knownAgent(type).only)
   if (limited[0] && limited.length === devices.length)

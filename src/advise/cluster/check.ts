@@ -11,7 +11,7 @@ import { type Accepted, withAccepted } from '../corosync/accepted.ts'
 import type { CheckedConf } from '../corosync/summary.ts'
 import { type Cluster, type ClusterCib, fencingOf, type Mismatch } from './cluster.ts'
 import { isPair, nameMismatches, quorumMismatches } from './quorum.ts'
-import { sbdGaps, sbdMismatches } from './sbd.ts'
+import { hasDisk, sbdGaps, sbdMismatches } from './sbd.ts'
 
 /** Whether the files of a cluster fit each other. */
 interface ClusterCheck {
@@ -33,7 +33,7 @@ export function checkCluster(
   const { cib, conf, sbd } = cluster
   const all = [
     ...sbdMismatches(cluster),
-    ...(cib && conf ? [...quorumMismatches(conf, cib), ...nameMismatches(conf, cib)] : []),
+    ...(cib && conf ? [...quorumMismatches(conf, cib, hasDisk(cluster)), ...nameMismatches(conf, cib)] : []),
   ]
   const findings = [...new Map(all.map(one => [one.meaning, one])).values()]
     .sort((a, b) => bySeverity({ ...a, schedule: [] }, { ...b, schedule: [] }))

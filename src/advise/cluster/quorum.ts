@@ -5,6 +5,7 @@ import { satellitesIn } from '../../policy/satellites.ts'
 import { namesWithVerb, some } from '../cib/finding.ts'
 import { siteOf } from '../cib/search/site.ts'
 import { nodelistEntries } from '../cib/voting.ts'
+import { watchdogInPair } from '../cib/wording.ts'
 import { type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, propertyOf, secondsOf } from './cluster.ts'
 
 /** Whether the cluster has two nodes that both keep quorum in a split. */
@@ -13,7 +14,7 @@ export function isPair({ nodes, quorum }: CorosyncConf): boolean {
 }
 
 /** Compares corosync's quorum options with Pacemaker's fencing. */
-export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly Mismatch[] {
+export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib, hasSbdDisk: boolean): readonly Mismatch[] {
   const { nodes, quorum } = conf
   const fencing = fencingOf(cib)
   const policy = propertyOf(cib, 'no-quorum-policy')
@@ -27,12 +28,19 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
   ) => [mismatch(severity, 'quorumFitsFencing', [option, other], meaning, remedy)]
   const third = 'add a quorum device (qdevice) or a third node, or fence through a shared disk or a power device'
   if (isPair(conf) && fencing === 'watchdog')
-    return report(
-      'error',
-      secondsOf(cib, 'watchdog-timeout'),
-      'sbd without a disk cannot settle a split under two_node: both nodes keep quorum, so neither watchdog resets its node.',
-      third,
-    )
+    return hasSbdDisk
+      ? report(
+          'error',
+          secondsOf(cib, 'watchdog-timeout'),
+          "No fence device writes to sbd's disk. Under Pacemaker, sbd keeps both nodes running in a split while they reach that disk, and each takes the other for reset. Muster's nodes refuse to start with a watchdog and two_node.",
+          'add a fence_sbd device for the disk',
+        )
+      : report(
+          'error',
+          secondsOf(cib, 'watchdog-timeout'),
+          `This pair cannot fail over: ${watchdogInPair.why}.`,
+          watchdogInPair.remedy,
+        )
   if (isPair(conf) && fencing === 'none')
     return report(
       'error',
@@ -40,14 +48,8 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
       'two_node lets both nodes keep quorum in a split, and the CIB shows no fencing that stops one of them.',
       'configure a power or storage fence device, with stonith-enabled=true',
     )
-  if (ignores && fencing === 'watchdog')
-    return report(
-      'error',
-      policy,
-      'Watchdog fencing relies on a node without quorum resetting itself, and no-quorum-policy=ignore keeps it running.',
-      'remove no-quorum-policy=ignore',
-    )
-  if (ignores && (nodes.length > 2 || quorum.device))
+  // Without a disk, sbd resets a minority; the check of the CIB reports that.
+  if (ignores && (nodes.length > 2 || quorum.device) && (fencing !== 'watchdog' || hasSbdDisk))
     return report(
       'warning',
       policy,

@@ -22,14 +22,18 @@ export function sbdMismatches(cluster: Cluster): readonly Mismatch[] {
 }
 
 /** The settings that could not be compared, each with the file that is needed. */
-export function sbdGaps({ cib, conf, sbd }: Cluster): readonly string[] {
-  const hasDisk = sbd.some(one => disksOf(one).length > 0) || (cib !== undefined && diskFencers(cib).length > 0)
+export function sbdGaps(cluster: Cluster): readonly string[] {
+  const { cib, conf, sbd } = cluster
   const selfFences = cib !== undefined && fencingOf(cib) === 'watchdog'
-  if (hasDisk && sbd.every(one => one.headers.length === 0))
+  if (hasDisk(cluster) && sbd.every(one => one.headers.length === 0))
     return ["the timeouts on sbd's disk were not compared: add the output of sbd -d DEVICE dump"]
   if (!selfFences || sbd.length > 0) return []
   const device = conf?.quorum.device ? ` (at least sync_timeout, ${conf.quorum.device.syncTimeout / 1000} s)` : ''
   return [`SBD_WATCHDOG_TIMEOUT${device} was not compared: add /etc/sysconfig/sbd or /etc/default/sbd`]
+}
+
+export function hasDisk({ cib, sbd }: Cluster): boolean {
+  return sbd.some(one => disksOf(one).length > 0) || (cib !== undefined && diskFencers(cib).length > 0)
 }
 
 function disksOf({ settings }: SbdFile): readonly string[] {
@@ -47,17 +51,13 @@ const leastMsgwait = (watchdog: number): number => Math.max(2 * watchdog, shorte
 function shortMsgwait({ watchdog, msgwait }: SbdHeader): Mismatch[] {
   const least = leastMsgwait(watchdog.value)
   if (msgwait.value >= least) return []
-  const meaning = `msgwait (${msgwait.value} s) is less than ${least === 2 * watchdog.value ? 'twice' : '5 s more than'} the watchdog timeout (${watchdog.value} s): a node may count as fenced before it has reset.`
+  const isUnsafe = msgwait.value < shortestMsgwait(watchdog.value)
+  const effect = isUnsafe
+    ? "under Pacemaker, a node may count as fenced before it has reset. Muster's nodes do not fence through such a disk"
+    : 'that leaves little margin, under Pacemaker and under Muster'
+  const meaning = `msgwait (${msgwait.value} s) is less than ${least === 2 * watchdog.value ? 'twice' : '5 s more than'} the watchdog timeout (${watchdog.value} s): ${effect}.`
   const remedy = `with the cluster stopped, create the header again with msgwait ${least} (sbd -4)`
-  return [
-    mismatch(
-      msgwait.value < shortestMsgwait(watchdog.value) ? 'error' : 'warning',
-      'timeoutsFit',
-      [msgwait, watchdog],
-      meaning,
-      remedy,
-    ),
-  ]
+  return [mismatch(isUnsafe ? 'error' : 'warning', 'timeoutsFit', [msgwait, watchdog], meaning, remedy)]
 }
 
 function slowQuorumDevice(watchdog: Given<number>, { conf, sbd }: Cluster): Mismatch[] {
@@ -69,7 +69,7 @@ function slowQuorumDevice(watchdog: Given<number>, { conf, sbd }: Cluster): Mism
   const isSet = sbd.some(one => one.settings.has('SBD_WATCHDOG_TIMEOUT'))
   if (isGuess && !isSet) return []
   const given = conf.spans.has('quorum.device.sync_timeout') ? '' : ' by default'
-  const meaning = `The quorum device's sync_timeout (${sync} s${given}) exceeds sbd's watchdog timeout (${watchdog.value} s${isGuess ? ", unless the disk's header says more" : ''}): sbd distrusts quorum, and a node may reset while it waits for the vote.`
+  const meaning = `The quorum device's sync_timeout (${sync} s${given}) exceeds sbd's watchdog timeout (${watchdog.value} s${isGuess ? ", unless the disk's header says more" : ''}): under Pacemaker, sbd distrusts quorum, and a node may reset while it waits for the vote.`
   const remedy = `raise the watchdog timeout to ${Math.ceil(sync) + 5} s, and stonith-watchdog-timeout or msgwait to twice that`
   const location = lineIn(conf, 'quorum.device.sync_timeout', 'quorum.device.model')
   return [mismatch(isGuess ? 'warning' : 'error', 'timeoutsFit', [location, watchdog], meaning, remedy)]
@@ -87,7 +87,7 @@ function shortFencing({ watchdog, msgwait }: SbdHeader, cib: ClusterCib): Mismat
     const [what, seconds] = [own ? `${name} of ${id}` : 'stonith-timeout', given?.value ?? defaults.fencing]
     if (seconds >= least) return []
     const fails = seconds <= msgwait.value
-    const meaning = `${what} (${seconds} s${given ? '' : ' by default'}) ${fails ? 'does not exceed' : 'is less than 20 % above'} sbd's msgwait (${msgwait.value} s): fencing ${fails ? 'times' : 'may time'} out before the node counts as fenced.`
+    const meaning = `${what} (${seconds} s${given ? '' : ' by default'}) ${fails ? 'does not exceed' : 'is less than 20 % above'} sbd's msgwait (${msgwait.value} s): under Pacemaker and under Muster, fencing ${fails ? 'times' : 'may time'} out before the node counts as fenced.`
     return mismatch(
       fails ? 'error' : 'warning',
       'timeoutsFit',
@@ -114,8 +114,13 @@ function shortSelfFencing(config: SbdFile, headers: readonly SbdHeader[], cib: C
   }
   if (wait.value < variable.value) return report('error', variable, 'shorter than', 'Pacemaker shuts down')
   if (wait.value <= longest.value)
-    return report('error', longest, 'not longer than', 'resources may be recovered before the node has reset')
-  return report('note', longest, 'less than twice', 'that leaves little margin')
+    return report(
+      'error',
+      longest,
+      'not longer than',
+      'under Pacemaker, resources may be recovered before the node has reset',
+    )
+  return report('note', longest, 'less than twice', 'under Pacemaker, that leaves little margin')
 }
 
 function devices(config: SbdFile, cib: ClusterCib): Mismatch[] {
@@ -131,15 +136,16 @@ function devices(config: SbdFile, cib: ClusterCib): Mismatch[] {
         'error',
         'sbdFits',
         places,
-        `${id} fences through a disk, but SBD_DEVICE is not set: no node reads the message.`,
+        `${id} fences through a disk, but SBD_DEVICE is not set: under Pacemaker and under Muster, no node reads the message.`,
         remedy,
       )
     const other = written.filter(one => one !== '' && !disks.includes(one))
-    const meaning = `${id} writes to ${other.join(' and ')}, which SBD_DEVICE does not name: unless that is another path to the same disk, no node reads the message.`
+    const meaning = `${id} writes to ${other.join(' and ')}, which SBD_DEVICE does not name: unless that is another path to the same disk, no node reads the message, under Pacemaker or under Muster.`
     return other.length === 0 ? [] : mismatch('warning', 'sbdFits', places, meaning, remedy)
   })
   if (watchdog?.value !== '/dev/null' || (found.length === 0 && fencingOf(cib) === 'none')) return found
-  const meaning = 'sbd runs without a watchdog: a node that hangs counts as fenced, and is not.'
+  const meaning =
+    'sbd runs without a watchdog: under Pacemaker and under Muster, a node that hangs counts as fenced, and is not.'
   return [...found, mismatch('error', 'sbdFits', [watchdog], meaning, 'set SBD_WATCHDOG_DEV to a watchdog device')]
 }
 

@@ -66,8 +66,8 @@ export async function searchCluster(
 ): Promise<SearchResults> {
   const scored = (state: Scope['start']) =>
     [...scores].reduce((at, [name, own]) => withPromotionScores(at, name, mapOf([...own])), state)
-  const plain = scopeOf(document, input)
-  const given = { ...plain, start: scored(rec({ ...plain.start, voting: voting ?? null })) }
+  const plain = scopeOf(document, input, voting)
+  const given = { ...plain, start: scored(plain.start) }
   const recorded = members(input.cib).size > 0 ? new Search(given, run) : undefined
   const { start } = new Search({ ...given, start: scored(bringAllUp(given.start, given.site)) }, run)
   const reduced = bounds.reduced ?? effortOf(start, bounds.faults) > maxUnreducedEffort
@@ -94,13 +94,13 @@ export async function searchCluster(
 }
 
 /** The scope of the whole cluster, in the state that its CIB records. */
-export function scopeOf(document: Document, input: PolicyInput): Scope {
+export function scopeOf(document: Document, input: PolicyInput, voting?: Voting): Scope {
   const devices = setOf(input.resources.flatMap(({ entry }) => (entry.class === 'stonith' ? entry.name : [])))
   const failing = setOf(input.resources.map(one => one.entry.name))
   return {
     root: document.root,
-    site: siteOf(document, input),
-    start: rec({ ...asRecorded(input.cib), ...permanentScoresIn(input.cib) }),
+    site: siteOf(document, input, voting),
+    start: rec({ ...asRecorded(input.cib), ...permanentScoresIn(input.cib), voting: voting ?? null }),
     failing,
     devices,
     tries: 'all',

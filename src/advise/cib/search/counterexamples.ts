@@ -11,6 +11,8 @@ export interface Counterexample {
   readonly events: readonly Event[]
   readonly faults: number
   readonly scope: Scope
+  /** Set for a resource that moves, if the events before the last had already changed its placement. */
+  readonly hasMovedBefore?: true
 }
 
 export function counterexampleOf(violation: Violation, events: readonly Event[], scope: Scope): Counterexample {

@@ -100,7 +100,7 @@ export class Search {
     const { scene, violations } = this.#reactor.step(this.start, from.scene, event)
     const events = [...from.events, event]
     this.#run.tally.generated++
-    this.#record(violations, events)
+    this.#record(violations, events, from.scene)
     return { scene, events }
   }
 
@@ -113,9 +113,21 @@ export class Search {
     return true
   }
 
-  #record(violations: Iterable<Violation>, events: readonly Event[]): void {
-    for (const one of violations) keepShortest(this.sightings, counterexampleOf(one, events, this.#scope))
+  /** `before` is the scene in which the last event occurred. */
+  #record(violations: Iterable<Violation>, events: readonly Event[], before: ReactionResult = this.start): void {
+    for (const one of violations) {
+      const hasMovedBefore = one.kind === 'Moved' && !isPlacedAlike(one.name, before, this.start)
+      keepShortest(this.sightings, {
+        ...counterexampleOf(one, events, this.#scope),
+        ...(hasMovedBefore && { hasMovedBefore }),
+      })
+    }
   }
+}
+
+function isPlacedAlike(name: string, ...scenes: readonly [ReactionResult, ReactionResult]): boolean {
+  const [one, other] = scenes.map(({ survey }) => survey.services.get(name))
+  return same(one?.hosts ?? null, other?.hosts ?? null) && same(one?.leaders ?? null, other?.leaders ?? null)
 }
 
 /** Whether to expand a scene. A cluster that waits for fencing, or that loops after a fault, needs an operator. */

@@ -4,7 +4,8 @@ import { schedule } from '../../../../gen/policy/scheduler.ts'
 import { emptyContext, merged, type NameValueSet, type Rule } from '../../../../gen/policy/values.ts'
 import type { FixedSetup } from '../../../../gen/survival/faults.ts'
 import type { Device } from '../../../../gen/survival/fencer.ts'
-import { List, mapOf, rec } from '../../../core/value.ts'
+import { defaultVoting, type Voting } from '../../../../gen/survival/quorum.ts'
+import { List, mapOf, rec, setOf } from '../../../core/value.ts'
 import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { devicesOf, isReal } from '../../../policy/devices.ts'
@@ -17,24 +18,41 @@ import { matchingLevels } from '../../../policy/topology.ts'
 
 type Texts = ReadonlyMap<string, string>
 
-/** Extracts the parts of a CIB that the scheduler does not read: how nodes are fenced, and which attributes agents set. */
-export function siteOf(document: Document, input: PolicyInput): FixedSetup {
+/**
+ * Extracts the parts of a CIB that the scheduler does not read: how nodes are fenced, and which attributes agents set. Watchdog
+ * fencing relies on the loss of quorum, so it does not count with two_node.
+ */
+export function siteOf(document: Document, input: PolicyInput, voting?: Voting): FixedSetup {
   const find = parametersIn(document, input.resources, mapOf<string, never>([]))
   const parameters = (name: string): Texts => find(name)?.parameters ?? new Map()
-  const options = merged(input.cib.settings, emptyContext)
-  const isSet = (name: string) => (options.get(name)?.number ?? 0) !== 0
+  const hosts = setOf(input.nodes.flatMap(({ kind }, host) => (kind === 'cluster' ? host : [])))
+  const { twoNode, tieBreakers } = voting ?? defaultVoting(hosts)
   const fencer = rec({
     levels: levelsOf(document, input, parameters),
-    watchdog: isSet('stonith-watchdog-timeout') || isSet('fencing-watchdog-timeout'),
-    priorities: isSet('priority-fencing-delay'),
+    watchdog: asksForWatchdog(input) && !(twoNode && tieBreakers.size === 0),
+    priorities: isSet(input, 'priority-fencing-delay'),
   })
-  const pings = input.resources.flatMap(({ entry }) =>
-    /^pingd?$/.test(entry.type) ? pingAttribute(parameters(entry.name)) : [],
-  )
+  const pings = pingAttributes(document, input)
   return rec({
     fencer,
     attributes: new List(input.cib.nodes.items.map(node => new List([...node.transient, ...pings]))),
   })
+}
+
+export function asksForWatchdog(input: PolicyInput): boolean {
+  return isSet(input, 'stonith-watchdog-timeout') || isSet(input, 'fencing-watchdog-timeout')
+}
+
+function isSet({ cib }: PolicyInput, option: string): boolean {
+  return (merged(cib.settings, emptyContext).get(option)?.number ?? 0) !== 0
+}
+
+/** The attributes that the search gives to each node that starts. */
+export function pingAttributes(document: Document, input: PolicyInput): readonly NameValueSet[] {
+  const find = parametersIn(document, input.resources, mapOf<string, never>([]))
+  return input.resources.flatMap(({ entry }) =>
+    /^pingd?$/.test(entry.type) ? pingAttribute(find(entry.name)?.parameters ?? new Map()) : [],
+  )
 }
 
 /** The attribute of a ping resource that reaches all its hosts. */

@@ -85,11 +85,8 @@ function shapeResources(draft: Draft, status: Status): void {
     if (constrained.has(id) && !isSibling) draft.misspelt.set(one, close)
     return `${id} (or is ${close} meant?)`
   })
-  if (unknown[0])
-    draft.assume(
-      unknown[0],
-      `the text does not show the configuration of ${some(names)}: assuming default options, a monitor, and interleaved clones`,
-    )
+  const unshown = `the text does not show the configuration of ${some(names)}: assuming default options, a monitor, and interleaved clones`
+  for (const one of unknown) draft.assume(one, unshown, 'other', one.attributes.id)
   // The loop also visits the members that it adds.
   for (const [id, one] of draft.resources) {
     if ((one.name === 'clone' || one.name === 'group') && draft.membersOf(one).length === 0) {
