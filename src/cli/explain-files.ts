@@ -10,12 +10,18 @@ import { type Placements, stoppedIn, withPlacements } from '../diagnose/status/p
 import { placementText, sortedTroubles, troublesIn } from '../diagnose/status/status.ts'
 import type { StatusText } from '../diagnose/status/trouble.ts'
 import type { Teller } from '../diagnose/tellers.ts'
-import { isMonitorXml, looksLikeResourceList, looksLikeStatusPart } from '../formats/cib/recognise.ts'
+import {
+  isMonitorXml,
+  looksLikeCibOrText,
+  looksLikeResourceList,
+  looksLikeStatusPart,
+} from '../formats/cib/recognise.ts'
 import { isFolder } from '../formats/input/archive.ts'
 import { hasLogLines, hasStatus, isLog, looksLikeMembership, noLog, notTrace } from '../formats/input/detect.ts'
 import { decompressedHeadOf, statsOf, withFiles } from '../formats/input/files.ts'
 import { isMusterReport } from '../formats/input/muster-report.ts'
 import { withoutMarkdown } from '../formats/input/plain-line.ts'
+import { wholeOutputOf } from '../formats/input/status-file.ts'
 import { collectedIn } from '../formats/input/support.ts'
 import { outputIn } from '../formats/input/text.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
@@ -30,7 +36,7 @@ export interface ExplainOptions {
   readonly json?: boolean
 }
 
-/** A status or a configuration is found within this many bytes from the start of its file. A long log may follow it. */
+/** The kind of a file is told from this many bytes at its start. A file that was named is also searched for a later status. */
 const inspectedBytes = 2 ** 20
 const mostAroundXml = 5
 const mostPlacements = 8
@@ -89,23 +95,20 @@ async function explain(
   let isPartial = traces?.verdicts.some(one => one.judgement !== 'accepted') ?? false
   // A post may have all three kinds in one file.
   for (const argument of files) {
-    const { file, node } = logFileOf(argument)
-    const head = decompressedHeadOf(file, inspectedBytes)
-    const text = withoutMarkup(monitorXmlIn(outputIn(head)))
-    // Any text may have a line that begins with a time, so only a file that was named is taken for the log of a service.
-    const isOfService = () => named.includes(argument) && !isConfiguration(text) && hasUnnamedFact(text)
-    const isOfLog = head.length > 0 && (node !== undefined || isLog(head) || isOfService())
-    const isOutput = () => !isOfLog && named.includes(argument) && !isConfiguration(text) && hasMessage(text)
+    const { file } = logFileOf(argument)
+    const isNamed = named.includes(argument)
+    const { text, isEmpty, isOfLog, isOfStatus, isOfConfiguration, isCib, unread } = contentsOf(argument, isNamed)
     const kinds = [
       isOfLog && logs.push(argument),
-      (isStatus(text) || hasStatus(file) || isOutput()) && outputs.push({ file: nameOf(file), text }),
-      isConfiguration(text) && configurations.push({ file: nameOf(file), text }),
+      isOfStatus && outputs.push({ file: nameOf(file), text }),
+      isOfConfiguration && configurations.push({ file: nameOf(file), text }),
     ]
-    if (/^\s*(?:<\?xml.*\s*)?<cib\s/.test(text) && text.includes('<node_state ')) cibs.push(file)
-    isAllRead &&= kinds.some(Boolean)
-    isPartial ||= !kinds.some(Boolean) && named.includes(argument) && head.length > 0
+    if (isCib) cibs.push(file)
+    isAllRead &&= kinds.some(Boolean) && !unread
+    isPartial ||= unread !== undefined || (!kinds.some(Boolean) && isNamed && !isEmpty)
+    if (unread) process.stderr.write(`muster: ${nameOf(file)} ${unread}\n`)
     // An archive has files that are empty or of no use here.
-    if (!kinds.some(Boolean) && named.includes(argument))
+    else if (!kinds.some(Boolean) && isNamed)
       process.stderr.write(`muster: ${nameOf(file)} was not read: it ${unreadBecause(file)}\n`)
   }
   const idle: FileFacts[] = []
@@ -138,6 +141,46 @@ async function explain(
   return report === '' && !traces ? 2 : 0
 }
 
+interface Contents {
+  /** The whole text, if it has a status or a configuration. */
+  readonly text: string
+  readonly isEmpty: boolean
+  readonly isOfLog: boolean
+  readonly isOfStatus: boolean
+  readonly isOfConfiguration: boolean
+  /** It is the XML of a CIB with a status. */
+  readonly isCib: boolean
+  /** Why a status or a configuration in it was not read. It completes "FILE …". */
+  readonly unread: string | undefined
+}
+
+function contentsOf(argument: string, isNamed: boolean): Contents {
+  const { file, node } = logFileOf(argument)
+  const head = decompressedHeadOf(file, inspectedBytes)
+  const start = readable(outputIn(head))
+  // Any text may have a line that begins with a time, so only a file that was named is taken for the log of a service.
+  const isOfService = () => isNamed && !isConfiguration(start) && hasUnnamedFact(start)
+  const isOfLog = head.length > 0 && (node !== undefined || isLog(head) || isOfService())
+  const beginsWithState = () => isStatus(start) || hasStatus(file) || isConfiguration(start)
+  const whole = head.length === inspectedBytes && (isNamed || beginsWithState()) ? wholeOutputOf(file) : undefined
+  // Most long logs have neither a status nor a configuration, which two patterns show quickly.
+  const isOnlyLog = (all: string) =>
+    isOfLog && !beginsWithState() && !statusLine.test(all) && !configurationLine.test(all)
+  const text = whole && !isOnlyLog(withoutEmptyLines(whole.text)) ? readable(whole.text) : start
+  const isOutput = () => !isOfLog && isNamed && !isConfiguration(text) && hasMessage(text)
+  const isOfStatus = text !== '' && (isStatus(text) || hasStatus(file) || isOutput())
+  const areCommands = () => isNamed && !isOfLog && !isOfStatus && looksLikeCibOrText(text)
+  return {
+    text,
+    isEmpty: head.length === 0,
+    isOfLog,
+    isOfStatus,
+    isOfConfiguration: isConfiguration(text) || areCommands(),
+    isCib: /^\s*(?:<\?xml.*\s*)?<cib\s/.test(start) && (text || start).includes('<node_state '),
+    unread: whole?.unread && (!isOfLog || beginsWithState()) ? whole.unread : undefined,
+  }
+}
+
 /** Returns the resources for which the scheduler has logged that it found no node, the latest first. */
 function unplaceableIn(tellers: readonly Teller[]): string[] {
   const facts = tellers.flatMap(({ logs }) => logs.flatMap(log => log.facts.facts))
@@ -157,6 +200,10 @@ async function placementsOf(
     nameOf(newest),
     [...new Set(stopped)].slice(0, mostPlacements),
   )
+}
+
+function readable(output: string): string {
+  return withoutMarkup(monitorXmlIn(output))
 }
 
 function isStatus(text: string): boolean {

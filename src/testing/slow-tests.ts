@@ -36,6 +36,7 @@ export const slowTests: readonly string[] = [
   'src/cli/cluster/simulate.test.ts',
   'src/cli/cluster/verdicts.test.ts',
   'src/cli/evidence.test.ts',
+  'src/cli/explain-files.test.ts',
   'src/cli/gen/gen.test.ts',
   'src/cli/gen/tla.test.ts',
   'src/cli/mutate/unnoticed.test.ts',

@@ -7,7 +7,7 @@ import { loadAnyConf } from '../../advise/corosync/check.ts'
 import { confJson, confText } from '../../advise/corosync/report.ts'
 import { clearProgress, ink } from '../../explore-runner/explore-models.ts'
 import { type Watch, watching } from '../../explore-runner/watch.ts'
-import { headOf, isPipe } from '../../formats/input/files.ts'
+import { headOf, isPipe, statsOf } from '../../formats/input/files.ts'
 import { lossyTextIn } from '../../formats/input/text.ts'
 import { readSbd } from '../../formats/sbd.ts'
 import { documentOf } from '../../policy/document.ts'
@@ -32,6 +32,8 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
   if (cibs.length > 1) return refuse('a cluster has one CIB: check the others separately')
   if (options.fix || (options.report ?? []).length > 0)
     return refuse('--fix and --report take files of one kind; for a whole cluster use --json')
+  const long = sbd.find(file => (statsOf(file)?.size ?? 0) > longestSbdFile)
+  if (long !== undefined) return refuse(`${long} cannot be read: it is larger than ${longestSbdFile / 2 ** 20} MiB`)
   const watch = watching(options.maxSeconds)
   try {
     const loaded = cibs[0] === undefined ? undefined : await checkedCib(cibs[0], confs[0], options, watch)

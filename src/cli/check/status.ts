@@ -5,12 +5,10 @@ import type { Verdict } from '../../explore/results/report.ts'
 import { withoutEscapes } from '../../formats/ansi.ts'
 import { isMonitorXml, looksLikeStatusPart } from '../../formats/cib/recognise.ts'
 import { looksLikeMembership } from '../../formats/input/detect.ts'
-import { headOf, readText } from '../../formats/input/files.ts'
-import { outputIn } from '../../formats/input/text.ts'
+import { readText } from '../../formats/input/files.ts'
+import { maxStatusBytes, wholeOutputOf } from '../../formats/input/status-file.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes } from '../shared/verdict-code.ts'
-
-const maxStatusBytes = 4 * 2 ** 20
 
 /** Reports the problems that status outputs show, without a search. */
 export function checkStatus(files: readonly string[], json: boolean): number {
@@ -30,7 +28,7 @@ export function checkStatus(files: readonly string[], json: boolean): number {
 
 /** Finds the outputs of crm_mon that are from the sides of a split. A file that cannot be read is reported when it is checked. */
 export function splitInFiles(files: readonly string[]): readonly Trouble[] {
-  return splitAmong(files.map(file => ({ file, text: outputIn(headOf(file, maxStatusBytes)) })))
+  return splitAmong(files.map(file => ({ file, text: wholeOutputOf(file).text })))
 }
 
 /** An output that yields no diagnosis may be truncated, so its verdict is `incomplete`. */

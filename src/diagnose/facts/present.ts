@@ -20,6 +20,9 @@ import type { Fact, Stated } from './fact.ts'
 const setting =
   /\b(stonith-enabled|fencing-enabled|maintenance-mode|stop-all-resources|no-quorum-policy)(?:" value="|="?|: )(\w+)/
 
+/** The `reason` of a member's quorum, if its status shows every expected vote. */
+export const allVotes = 'all votes are present'
+
 /** The status outputs and configurations that are given with the logs. */
 export interface Present {
   readonly statuses?: readonly StatusText[]
@@ -127,8 +130,13 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
     name === 'corosync' && status ? fact(at, { kind: 'exit-status', count: status, ...(host && { node: host }) }) : [],
   )
   const connected = connectionsIn(texts).map(({ at, node }) => fact(at, { kind: 'qnetd-reached', node }))
-  const quorate = quorateMembers(lines).map(({ at, node, time }) => ({
-    ...presentFact('status', at, { kind: 'quorum-gained', node, why: 'with quorum' }),
+  const quorate = quorateMembers(lines).map(({ at, node, time, areAll }) => ({
+    ...presentFact('status', at, {
+      kind: 'quorum-gained',
+      node,
+      why: 'with quorum',
+      ...(areAll && { reason: allVotes }),
+    }),
     at: time,
   }))
   return [

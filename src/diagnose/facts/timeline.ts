@@ -2,9 +2,10 @@ import { distinctBy, groupedBy } from '../grouped.ts'
 import { hasKind, type ProblemKind } from '../status/trouble.ts'
 import { clockFor, offsetsOf } from './clock.ts'
 import { completed } from './complete.ts'
-import { type Fact, type FactKind, isMarker, minute, second } from './fact.ts'
+import { type Fact, type FactKind, isMarker, minute, second, unnamedHost } from './fact.ts'
 import { named } from './names.ts'
 import { withDoubleStarts } from './placements.ts'
+import { allVotes } from './present.ts'
 import { withoutEndedWaits } from './quorum.ts'
 import { isOldRecord } from './records.ts'
 import { withoutNamesakes } from './writers.ts'
@@ -26,7 +27,7 @@ export function timelineOf(logged: readonly Fact[], present: readonly Fact[]): T
   for (const fact of facts) fact.at -= offsets.get(fact.host) ?? 0
   const past = withoutEndedWaits(completed(inOrder(withoutCopies(facts.slice(present.length))), ids))
   const end = (past.at(-1)?.at ?? 0) + 1
-  const shown = stillValid(facts.slice(0, present.length), past)
+  const shown = stillValid(withUnnamedMembers(facts.slice(0, present.length), past), past)
     .map(doubtedBy(past))
     .flatMap(one => onEachHost(one, past))
   const given = [...past, ...shown.map(one => ({ ...one, at: end }))]
@@ -40,6 +41,21 @@ export function timelineOf(logged: readonly Fact[], present: readonly Fact[]): T
 function fenceDeviceIn({ kind, name, resource, device }: Fact): string | undefined {
   if (kind === 'agent-type') return name?.startsWith('stonith') ? resource : undefined
   return kind === 'fence-requested' || kind === 'device-failed' ? (device ?? name) : undefined
+}
+
+/**
+ * A status with all votes has every node of its cluster, even if it lists their addresses. This adds its quorum for the hosts whose
+ * cluster daemons have logged, unless they are more than the members without a name.
+ */
+function withUnnamedMembers(present: readonly Fact[], past: readonly Fact[]): readonly Fact[] {
+  const members = present.filter(({ kind, reason }) => kind === 'quorum-gained' && reason === allVotes)
+  const unnamed = members.filter(({ node }) => /^node \d+$/.test(node))
+  const hosts = new Set(
+    past.filter(({ program }) => /^(?:corosync$|pmxcfs|pacemaker)/.test(program)).map(one => one.host),
+  )
+  const others = [...hosts.difference(new Set([unnamedHost, ...members.map(({ node }) => node)]))]
+  const [first] = unnamed
+  return first && others.length <= unnamed.length ? [...present, ...others.map(node => ({ ...first, node }))] : present
 }
 
 /** A replica that a status shows as connected is so on every host. Returns that fact for each host whose log has trouble with one of its `hosts`. */

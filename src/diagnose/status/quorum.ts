@@ -81,13 +81,15 @@ function isSameCluster(a: Votes, b: Votes): boolean {
   return [...a.members].every(([id, name]) => (b.members.get(id) ?? name) === name)
 }
 
-/** Whether outputs are given, and all show every expected vote. last_man_standing lowers that number by itself. */
+/** last_man_standing lowers the expected votes by itself. */
+function isComplete({ total, expected, field }: Votes): boolean {
+  return total > 1 && total >= expected && !field('Flags').includes('LastMan')
+}
+
+/** Whether outputs are given, and all show every expected vote. */
 export function hasAllVotes(lines: readonly Line[]): boolean {
   const all = votesIn(lines)
-  return (
-    all.length > 0 &&
-    all.every(({ total, expected, field }) => total > 1 && total >= expected && !field('Flags').includes('LastMan'))
-  )
+  return all.length > 0 && all.every(isComplete)
 }
 
 /** Whether the last output lists more voters than it has votes. Until a ring is synchronised, the tools show its old members. */
@@ -98,7 +100,7 @@ export function listsLostMembers(lines: readonly Line[]): boolean {
 }
 
 /** Returns the members of the last output, if it has quorum and no other output without it may be as new. */
-export function quorateMembers(lines: readonly Line[]): { at: Line; node: string; time: number }[] {
+export function quorateMembers(lines: readonly Line[]): { at: Line; node: string; time: number; areAll: boolean }[] {
   const all = votesIn(lines)
   const last = all.at(-1)
   if (!last?.quorate || !all.every(one => isSameCluster(one, last) && (one.quorate || one.time < last.time))) return []
@@ -108,6 +110,7 @@ export function quorateMembers(lines: readonly Line[]): { at: Line; node: string
     at: last.at,
     node: isAddress(name) ? `node ${id}` : name,
     time: last.time,
+    areAll: isComplete(last),
   }))
 }
 

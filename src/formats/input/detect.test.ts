@@ -40,6 +40,7 @@ test('a text that corosync cannot read is described by its encoding', () => {
   expect(kindOf(conf)).toBeUndefined()
   expect(kindOf(Buffer.from(`\ufeff${conf}`, 'utf16le'))).toContain('UTF-16')
   expect(kindOf(conf.replaceAll('\n', '\r'))).toContain('carriage return')
+  expect(kindOf('site = 192.0.2.1\rticket = shop\r')).toMatch(/^(?!.*corosync).*carriage return/)
   expect(kindOf(conf.replaceAll('\n', '\r\n'))).toBeUndefined()
   expect(kindOf('BZh91AY&SY')).toContain('bzip2 -d')
   for (const blank of ['', ' \n', '\ufeff']) expect(kindOf(blank)).toBe('empty')

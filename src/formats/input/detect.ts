@@ -65,9 +65,9 @@ export function notConfiguration(file: string): string | undefined {
   if (isCapture(bytes)) return 'a packet capture: use muster conform'
   const format = compressionOf(bytes)
   if (format) return `compressed with ${format}, which is not supported for this kind of file: run ${format} -d first`
-  if (utf16Of(bytes)) return 'encoded in UTF-16, which corosync does not read: save it as UTF-8'
+  if (utf16Of(bytes)) return 'encoded in UTF-16: save it as UTF-8'
   if (bytes.includes(13) && !bytes.includes(10) && !bytes.includes(0))
-    return 'a single line to corosync: its lines end with a carriage return and no line feed'
+    return 'read as a single line: its lines end with a carriage return and no line feed'
   const text = outputIn(bytes)
   if (/^\s*<(\?xml|!--|[a-z])/i.test(text))
     return /<cib[\s>]/.test(text) ? 'a CIB: use muster check, with CIBs only' : 'XML, but not a CIB'
