@@ -12,7 +12,7 @@ import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { watchFencings } from './fencings.ts'
 import { watchHarmlessSteps } from './harmless-steps.ts'
-import { watchStatus } from './honest-status.ts'
+import { watchProtection, watchStatus } from './honest-status.ts'
 import { inject, whenDue } from './inject.ts'
 import { watchKeptValues } from './kept-values.ts'
 import { runLifeCycle } from './life-cycle.ts'
@@ -30,6 +30,7 @@ import { runSatelliteClients } from './satellite-clients.ts'
 import { runSbd, watchAnnouncements } from './sbd.ts'
 import type { Fault } from './schedule.ts'
 import { membershipTime, type Setup } from './setup.ts'
+import { runSteadyWriters } from './steady-writers.ts'
 import { watchTexts } from './text-checks.ts'
 import { type Violation, violate, type World } from './world.ts'
 import { watchClocks } from './wrong-clocks.ts'
@@ -97,7 +98,7 @@ export async function runSchedule(
   for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks, watchFencings, watchReportedFailures])
     watch(world)
   const [sampleAvailability, checkReplicas] = [watchAvailability(world, oracle.mayWait), watchReplicas(world)]
-  const sampleStatus = watchStatus(world)
+  const [sampleStatus, sampleProtection] = [watchStatus(world), watchProtection(world)]
   const harmlessSteps = watchHarmlessSteps(world)
   if (records) recordDaemons(world)
   const convergence = watchConvergence(world, oracle, operator, assumptions)
@@ -106,6 +107,7 @@ export async function runSchedule(
   const supervise = supervisor(world, spec)
   const devices = world.sites.flatMap(site => [runQuorumDevice(world, site), runDrbd(world, site)])
   runSbd(world)
+  runSteadyWriters(world)
   if (setup.proposals) proposeActions(world)
   const canFence = watchAnnouncements(world)
   const repairs: (() => void)[] = []
@@ -121,6 +123,7 @@ export async function runSchedule(
       steps += await advance(world, clock.now() + tick)
       sample()
       sampleStatus()
+      sampleProtection()
       convergence.sample()
       if (++ticks % ticksPerTurn === 0) await new Promise(setImmediate)
       signal?.throwIfAborted()

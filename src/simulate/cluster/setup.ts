@@ -40,6 +40,8 @@ export interface Setup {
   readonly troubled?: string
   /** Two operators keep further resources in a text, and apply random edits of it. */
   readonly texts?: boolean
+  /** An agent on each node writes a permanent attribute again and again, with a pause of this many milliseconds. */
+  readonly writersPause?: number
   /** The agents of all promotable clones set promotion scores, from their start on. A drawn CIB has a parameter for that. */
   readonly agentsScore?: boolean
   /** Arbitrary starts and promotions are proposed beside the scheduler's, and only the gate's guarantees are checked. */

@@ -13,7 +13,7 @@
  * 2. The main loop: this file, `run`, `create-world`, `inject`, `operator`, `texts`, `life-cycle`, `foreign-state`, `proposals`, `plan-errors`.
  * 3. The daemons: `spec`, `daemons`, `ring-options`, `satellites`, `replication`.
  * 4. Their environment: `system`, `disk`, `thread-pool`, `recording`, `delays`, `pauses`,
- *    `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
+ *    `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`, `steady-writers`.
  * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`, `wrong-clocks`,
  *    `parameters`, `replicas`.
  * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`, `text-checks`, `fencings`, `availability`,
@@ -37,6 +37,7 @@ import type { Predict } from './dry-runs.ts'
 import { type Run, runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
+import { withSteadyWriters } from './steady-writers.ts'
 import { type CoveredRun, createSteering, type Lineage, runCovered } from './steering.ts'
 import { type Scheduled, variantOf } from './variants.ts'
 import type { Violation } from './world.ts'
@@ -107,8 +108,8 @@ export function drawTrial(
 ): Scheduled {
   const r = random(seed)
   const { spec, duration = 60_000, proposals, signal } = campaign
-  const plain =
-    campaign.setup ?? withTexts(r.fork(4), withTrouble(r.fork(3), withDefaults(r.fork(5), drawSetup(r.fork(1)))))
+  const drawn = (): Setup => withTexts(r.fork(4), withTrouble(r.fork(3), withDefaults(r.fork(5), drawSetup(r.fork(1)))))
+  const plain = campaign.setup ?? withSteadyWriters(r.fork(7), drawn())
   const setup = proposals ? { ...plain, proposals } : plain
   const predict = proposals ? undefined : campaign.predict
   const facts = setup.sites.map(factsOf)
