@@ -38,6 +38,8 @@ export async function buildImage(): Promise<Exit> {
 export class Guests {
   readonly ids: readonly number[]
   readonly folder: string
+  /** The network namespace of the bridge, in which a client has the address 10.78.0.254. */
+  readonly namespace: string
   /** The number of expectations that were checked. */
   checks = 0
   readonly #script: readonly string[]
@@ -46,6 +48,7 @@ export class Guests {
     const unique = `${name}-${process.pid}`
     this.ids = Array.from({ length: count }, (_, i) => i + 1)
     this.folder = path.join(imageFolder, `${unique}.run`)
+    this.namespace = `${unique}net`
     this.#script = ['env', `GUESTS=${unique}`, `GUESTS_DIR=${imageFolder}`, path.join(scripts, 'guests')]
   }
 
@@ -80,7 +83,7 @@ export class Guests {
 
   /** Runs shell commands in a guest, until one fails. */
   async attempt(guest: number, script: string): Promise<Exit> {
-    const exit = await command(this.commandLine('on', guest, `set -e; exec 2>&1; ${script}`), 600)
+    const exit = await command(this.commandLine('on', guest, `set -e; exec 2>&1; ${script}`), 900)
     appendFileSync(
       path.join(this.folder, 'commands'),
       `${new Date().toISOString()} g${guest}# ${script}\n${exit.output}\n`,

@@ -11,7 +11,7 @@ const home = '/var/lib/postgresql'
 const pgdata = `${home}/data`
 const sockets = '/run/postgresql'
 
-const dialect: Dialect = {
+export const dialect: Dialect = {
   client: to => [`${bindir}/psql`, '-XAtq', `host=${to} user=postgres sslmode=disable gssencmode=disable`],
   insert: row => `INSERT INTO rows VALUES (${row});\n\\echo :SQLSTATE`,
   probe: 'SET synchronous_commit = off \\; INSERT INTO probes VALUES (1);\n\\echo :SQLSTATE',

@@ -11,12 +11,25 @@ SBD_MOVE_TO_ROOT_CGROUP=no
 const dropIn = '/etc/systemd/system/muster.service.d/sbd.conf'
 const running = 'cat /run/lab-agent.cheap'
 
-/** Sets up the watchdogs and the disk. `msgwait` is longer than the default timeout of `fence_sbd`. */
-export async function prepareSbd(lab: Guests): Promise<void> {
+/** Gives each guest /dev/watchdog1, also after a reboot. */
+export async function loadSoftdog(lab: Guests): Promise<void> {
   await lab.write('/etc/modprobe.d/softdog.conf', 'options softdog nowayout=0 soft_panic=1\n')
   await lab.write('/etc/modules-load.d/softdog.conf', 'softdog\n')
-  await lab.on(1, 'sbd -d /dev/sbd -1 15 -4 35 create')
   await lab.each('modprobe softdog')
+}
+
+/** Sets up the watchdogs and the disk. `msgwait` is longer than the default timeout of `fence_sbd`. */
+export async function prepareSbd(lab: Guests): Promise<void> {
+  await loadSoftdog(lab)
+  await lab.on(1, 'sbd -d /dev/sbd -1 15 -4 35 create')
+}
+
+/** The section of corosync.conf for the quorum device of `startQnetd`. */
+export const quorumDevice = 'device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.78.0.3\nalgorithm: ffsplit\ntls: off\n}\n}'
+
+export async function startQnetd(lab: Guests): Promise<void> {
+  await lab.write('/etc/default/corosync-qnetd', 'COROSYNC_QNETD_OPTIONS="-4 -s off"\n', [3])
+  await lab.on(3, 'systemctl start corosync-qnetd')
 }
 
 /** The resource starts on g1. */

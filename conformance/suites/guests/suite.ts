@@ -9,10 +9,12 @@ import { drbdScenarios } from './drbd.ts'
 import { firstCluster } from './first-cluster.ts'
 import { gfs2 } from './gfs2.ts'
 import { loadScenarios } from './load.ts'
+import { postgresqlScenarios } from './postgresql.ts'
 import { recording } from './recording.ts'
 import { rpmPackage } from './rpm-package.ts'
 import { satellite } from './satellite.ts'
 import { sbdScenarios } from './sbd.ts'
+import { sbdRuleScenarios } from './sbd-rules.ts'
 import type { Scenario } from './scenario.ts'
 import { systemdScenarios } from './systemd.ts'
 import { takeover } from './takeover.ts'
@@ -26,11 +28,13 @@ const scenarios: readonly Scenario[] = [
   ...packageScenarios,
   rpmPackage,
   firstCluster,
+  ...postgresqlScenarios,
   recording,
   satellite,
   ...drbdScenarios,
   gfs2,
   ...sbdScenarios,
+  ...sbdRuleScenarios,
   takeover,
 ]
 

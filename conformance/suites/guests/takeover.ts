@@ -1,20 +1,18 @@
 import type { Guests } from '../../lab/guests/lab.ts'
 import { blocksOf } from '../installed/page.ts'
-import { byMessage, prepareSbd } from './sbd.ts'
+import { byMessage, prepareSbd, quorumDevice, startQnetd } from './sbd.ts'
 import { cib, corosyncConf, follow, primitive, type Scenario } from './scenario.ts'
 
 const nodes = [1, 2]
-const device = 'device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.78.0.3\nalgorithm: ffsplit\ntls: off\n}\n}'
 /** Debian's other defaults stay, among them the watchers for Pacemaker. */
 const sbdSettings = 'SBD_DEVICE=/dev/sbd\nSBD_WATCHDOG_DEV=/dev/watchdog1\nSBD_MOVE_TO_ROOT_CGROUP=no'
 const startedAt = 'stat -c %y /run/lab-agent.cheap'
 
 /** g3 runs corosync-qnetd, and the resource starts on g2. */
 async function startPacemaker(lab: Guests): Promise<void> {
-  await lab.write('/etc/default/corosync-qnetd', 'COROSYNC_QNETD_OPTIONS="-4 -s off"\n', [3])
-  await lab.on(3, 'systemctl start corosync-qnetd')
+  await startQnetd(lab)
   await prepareSbd(lab)
-  await lab.write('/etc/corosync/corosync.conf', corosyncConf(nodes).replace('two_node: 1', device), nodes)
+  await lab.write('/etc/corosync/corosync.conf', corosyncConf(nodes).replace('two_node: 1', quorumDevice), nodes)
   const resources = [
     primitive('sbd', 'stonith:fence_sbd', { devices: '/dev/sbd' }, []),
     primitive('cheap', 'ocf:lab:Cheap'),

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { protocolVersion } from '../../../gen/cluster/versions.ts'
@@ -7,6 +7,7 @@ import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { command } from '../../lab/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
+import { forTests } from '../../lab/packages.ts'
 
 const build = `[ ! -e dist/src/cli/main.js ] || exit 0
   git -C "$1" archive "$2" | tar -x
@@ -22,6 +23,14 @@ export const builtRelease: (commit: string) => Promise<string> = memoised(async 
 
 /** The commit of the release before this one, the only one with which daemons of this checkout can work together. */
 export const previousCommit = '38caf165'
+
+/** Builds the Debian package of the previous release, and returns its file. That release looks for the licence of Node.js above the program. */
+export async function previousPackage(): Promise<string> {
+  const [release, runtime] = [await builtRelease(previousCommit), temporaryFolder()]
+  const script = 'install -D "$3" "$2/bin/node"; cp "$4" "$2/LICENSE"; "$2/bin/node" dist/src/project/build-deb.js'
+  await runIn(release, script, runtime, process.execPath, forTests(runtime).nodeLicence as string)
+  return globSync(path.join(release, 'dist/*.deb'))[0] as string
+}
 
 /** The builds of 0.1.0, whose state folders the suites open after an upgrade of all daemons at once. */
 export const firstCommits: readonly string[] = ['ffd3991', 'da85fb7', 'dc21f0e0']
