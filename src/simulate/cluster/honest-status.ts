@@ -1,9 +1,11 @@
 import type { Finished } from '../../../gen/cluster/messages.ts'
 import { exitNotRunning, statusDone } from '../../../gen/policy/ocf.ts'
+import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { resourcesStatus } from '../../runtime/resources/status.ts'
+import { clusterAt, controllerAt } from './daemon-state.ts'
 import { isIsolated } from './fabric.ts'
 import { membershipTime } from './setup.ts'
-import { faultOn, isRunning, type Machine, type Process, violate, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, type Process, type Site, violate, type World } from './world.ts'
 
 /**
  * Checks that a dead resource never looks well. Once a monitor has found it stopped, its node reports a problem or no longer shows it as
@@ -47,37 +49,49 @@ export function watchStatus(world: World): () => void {
 /** The time that the survivors get beyond their token and consensus timeouts. */
 const noticeMargin = 5000
 
+/** A daemon that was killed, and the daemons that had it in their ring then and have run ever since. */
+interface Loss {
+  readonly due: number
+  readonly witnesses: readonly Process[]
+}
+
 /**
  * Checks that an unprotected resource never looks well. If it is active on a machine whose daemon was killed, nothing monitors it. Once
- * the other nodes have had the time to notice, one of them reports a problem. Returns a function that is to be called at each tick.
+ * the other members have had the time to notice, some node reports a problem. Returns a function that is to be called at each tick.
  */
 export function watchProtection(world: World): () => void {
   const { now } = world.clock
-  const unwatchedSince = new Map<Machine, number>()
-  const runningSince = new WeakMap<Process, number>()
+  const lastDaemons = new Map<Machine, Process | undefined>()
+  const losses = new Map<Machine, Loss>()
+  const daemonsAt = ({ machines }: Site): Process[] =>
+    machines.flatMap(one => (isRunning(one, 'node') ? (one.processes.get('node') as Process) : []))
 
-  function check(lost: Machine, since: number): void {
-    const { site } = lost
-    if (!site) return
-    const due = now() - membershipTime(site) - noticeMargin
-    const daemons = site.machines.flatMap(one => (isRunning(one, 'node') ? (one.processes.get('node') as Process) : []))
-    if (since > due || !daemons.some(one => Number(runningSince.get(one)) <= due)) return
-    const statuses = daemons.flatMap(({ host }) => (host && resourcesStatus(host.node, host.state())) ?? [])
-    if (statuses.length === 0 || statuses.some(one => one.problems.length > 0)) return
+  function lossOf(lost: Machine, site: Site): Loss {
+    const isWitness = ({ machine }: Process): boolean => controllerAt(machine)?.members.has(lost.nodeid) === true
+    return { due: now() + membershipTime(site) + noticeMargin, witnesses: daemonsAt(site).filter(isWitness) }
+  }
+
+  function check(lost: Machine, site: Site, { due, witnesses: earlier }: Loss): void {
+    const daemons = daemonsAt(site)
+    const witnesses = earlier.filter(one => daemons.includes(one))
+    losses.set(lost, { due, witnesses })
+    const cib = witnesses[0] && clusterAt(witnesses[0].machine)?.cib
+    // Without fencing, the operator has chosen to take a lost node for stopped.
+    if (now() < due || !cib || !optionsOf(cib).fencing) return
+    if (daemons.some(({ host }) => host && resourcesStatus(host.node, host.state())?.problems.length !== 0)) return
     const names = [...lost.resources.keys()].join(', ')
     violate(world, 'honestStatus', `${lost.name} runs ${names} without a daemon, and no node reports a problem`)
   }
 
   return () => {
     for (const machine of world.machines) {
-      const daemon = machine.processes.get('node')
-      if (daemon && !isRunning(machine, 'node')) runningSince.delete(daemon)
-      else if (daemon && !runningSince.has(daemon)) runningSince.set(daemon, now())
-      const isUnwatched =
-        !daemon && faultOn(world, machine, 'kill') && machine.resources.size > 0 && !isIsolated(machine)
-      if (isUnwatched) unwatchedSince.set(machine, unwatchedSince.get(machine) ?? now())
-      else unwatchedSince.delete(machine)
+      const { site } = machine
+      const [last, daemon] = [lastDaemons.get(machine), machine.processes.get('node')]
+      lastDaemons.set(machine, daemon)
+      const wasKilled = last && !last.terminating && faultOn(world, machine, 'kill')
+      const loss = losses.get(machine) ?? (site && !daemon && wasKilled ? lossOf(machine, site) : undefined)
+      if (site && loss && !daemon && machine.resources.size > 0 && !isIsolated(machine)) check(machine, site, loss)
+      else losses.delete(machine)
     }
-    for (const [machine, since] of unwatchedSince) check(machine, since)
   }
 }
