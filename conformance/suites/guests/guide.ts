@@ -11,12 +11,14 @@ const values: readonly (readonly [RegExp, string])[] = [
   [/fence_ipmilan/g, 'fence_guest'],
 ]
 
-/** A process starts many times slower in a guest, and one call of PAF starts dozens, so the operations get five times their times. */
+/**
+ * A process starts many times slower in a guest, and one call of PAF starts dozens. So the operations get five times their intervals and
+ * timeouts, also the default timeout of 20 s.
+ */
 function slowed(text: string): string {
-  return text.replace(
-    /\b(timeout|interval)=(\d+)s/g,
-    (_, name: string, seconds: string) => `${name}=${5 * Number(seconds)}s`,
-  )
+  return text
+    .replace(/^rsc_defaults .*/gm, '$&\nop_defaults timeout=20s')
+    .replace(/\b(timeout|interval)=(\d+)s/g, (_, name: string, seconds: string) => `${name}=${5 * Number(seconds)}s`)
 }
 
 /** The text under a heading of a page in src/docs, up to the next heading. */

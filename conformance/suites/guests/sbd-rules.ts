@@ -121,7 +121,7 @@ const rules: readonly Rule[] = [
     async provoke(lab) {
       await untilStarted(lab)
       await lab.act('off', 1)
-      await lab.prints(2, journalOf('pacemaker'), /Peer g1 was not terminated.*Timer expired/)
+      await lab.prints(2, journalOf('pacemaker'), /Peer g1 was not terminated.*Timed Out/)
       await lab.on(2, `test ! -e ${running}`)
     },
   },
