@@ -21,7 +21,7 @@ const answers: Readonly<Record<string, readonly [string, RegExp]>> = {
     'cleared consistent managed monitored survives',
     /promote rsc_SAPHana_PRD_HDB00 on node02.*the ban takes precedence/,
   ],
-  '18': ['runsOnce', /migrate vm1 to node2; stop libvirtd/],
+  '18': ['allRun runsOnce', /migrate vm1 to node2; stop libvirtd/],
   '19': ['ordered runsOnce', /ClusterIP then WebSite/],
   '20': ['allRun monitored patient runsOnce', /negative promotion score/],
   '21': ['runsOnce staysPut', /both sides run c1-ip.*no-quorum-policy is ignore/],
