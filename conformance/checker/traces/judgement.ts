@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { NodeId, Site } from '../../../src/core/machine.ts'
 import type { Temporal } from '../../../src/lang/tree.ts'
-import type { Traffic } from './link.ts'
 import type { Fault, Tally } from './runtime/rules.ts'
 import type { Warning } from './warnings.ts'
 
@@ -112,3 +111,13 @@ export interface Rejection {
 }
 
 export const exitCodes = { accepted: 0, rejected: 1, undetermined: 2 } as const
+
+/** What the network did to the messages whose sender and receiver were both being recorded. */
+export interface Traffic {
+  messages: number
+  lost: number
+  duplicated: number
+  reordered: number
+  /** The largest change in the offset between two clocks, and the time in which it arose. */
+  drift?: { readonly ms: number; readonly within: number }
+}

@@ -2,17 +2,8 @@ import type { SequencedMessage } from '../../../gen/totem/types.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { key } from '../../../src/core/value.ts'
 import { valueMask } from '../../../src/trace/masks/values.ts'
+import type { Traffic } from './judgement.ts'
 import type { Stretch } from './stretch.ts'
-
-/** What the network did to the messages whose sender and receiver were both being recorded. */
-export interface Traffic {
-  messages: number
-  lost: number
-  duplicated: number
-  reordered: number
-  /** The largest change in the offset between two clocks, and the time in which it arose. */
-  drift?: { readonly ms: number; readonly within: number }
-}
 
 /** All messages with one content. Times are on the shared clock. */
 interface Copies {

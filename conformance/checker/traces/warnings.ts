@@ -49,7 +49,7 @@ export function startsInIsolation(activity: RecordedActivityState | undefined): 
   })
 }
 
-/** Whether the run may have broken a guarantee in a way that no property can judge. */
+/** Whether the run may have broken a guarantee in a way that no property can check. */
 export function leavesDoubt(warning: Warning): boolean {
   return warning.kind === 'secondPrimary' || (warning.kind === 'startInIsolation' && !warning.isCertain)
 }

@@ -37,7 +37,7 @@ export function instancePeriods(
 }
 
 /**
- * From its first service until the traces end. A machine serves nobody while it is paused. It does not
+ * From its first service until the traces end. A machine serves no client while it is paused. It does not
  * serve a client beside the node `client` while it is cut off.
  */
 function downtimeOf(comparison: Comparison, { name, rings, role }: Service, client?: Key): Period[] {

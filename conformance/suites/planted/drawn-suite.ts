@@ -23,7 +23,7 @@ const suite = 'planted-drawn'
 const scenes: readonly WorkloadName[] = ['restart', 'ring', 'resources', 'fencing', 'ticket']
 /** Timers fire, leases are renewed, and a start that has outlived its timeout ends. */
 const afterMs = 4500
-/** A workload that has timed out goes on until the longest deadline of its configuration has passed, which is that of a fencing. */
+/** A workload that has timed out continues until the longest deadline of its configuration has passed, which is that of a fencing. */
 const stalledMs = 120_000
 
 /**

@@ -86,6 +86,7 @@ export function resources(
             onTarget: null,
             remapped: null,
             onTimeout: null,
+            ownTime: null,
           })
           const topology = rec({ levels: new List([]), devices: List.of(power) })
           sim.clock.at(sim.clock.now(), () =>

@@ -137,7 +137,7 @@ fn owesAnswer(n: CorosyncController, id: int, ring: Ring): bool =
 fn awaitsHealthyDisk(n: CorosyncController, revision: Revision): bool =
   revision in n.unsavedRevisions and n.Replicator.phase == Accepting and n.diskCondition == Healthy
 
-/// The controller has released the node, or has given up on that, and no action is left.
+/// The controller has released the node, or no longer tries to, and no action is left.
 fn mayExit(n: CorosyncController): bool = n.isLeaving and not n.isShuttingDown and not n.draining
 
 model NodeDeadlines {

@@ -22,7 +22,7 @@ mutant DeliversOnlyAfterGaps of Evs on RecoversSafe2 {
   caught by selfDelivered, safeForAll
 }
 
-/// A node that has given up the others waits for a commit token that only it could create.
+/// A node that counts the others as failed waits for a commit token that only it could create.
 mutant WaitsForItself of Evs on FormsAlone {
   change `when self == min(candidates())` to `when self == min(proc)`
   caught by ringForms

@@ -10,7 +10,7 @@ use totem/evs: Evs
 /// The time in which a node gets a few messages of its own through its ring, with a wide margin.
 fn ownRounds(n: Evs): duration = 2 * (n.config.token + n.config.consensus)
 
-/// The node has no ring, and has given up all other nodes. Its messages to itself do not cross the network.
+/// The node has no ring, and counts all other nodes as failed. Its messages to itself do not cross the network.
 fn isFormingAlone(n: Evs): bool =
   n.phase != Operational
     and n.proc - n.failed == { n.id }

@@ -39,7 +39,7 @@ function operating() {
 
 test('nothing is ordered for an unknown node', async () => {
   const { fence, order } = operating()
-  expect(await fence('off', { node: 'gamma' })).toEqual(error('there is no node gamma'))
+  expect(await fence('off', { node: 'gamma' })).toEqual({ ...error('there is no node gamma'), code: 'not-found' })
   expect(order).not.toHaveBeenCalled()
 })
 

@@ -142,7 +142,7 @@ test('no save has to begin while the probe of the disk has failed', () => {
   ])
 })
 
-test('every rule has a failing case, except that for two nodes and those of translations.test.ts and readings.test.ts', () => {
+test('every rule has a failing case, except that for two nodes and those of translations.test.ts, readings.test.ts and deadlines.test.ts', () => {
   expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual([
     'received',
     'agentInput',
@@ -152,6 +152,7 @@ test('every rule has a failing case, except that for two nodes and those of tran
     'asConfigured',
     'asRead',
     'changeTold',
+    'inTime',
   ])
 })
 
