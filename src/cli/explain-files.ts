@@ -157,7 +157,7 @@ async function findingsOf(
 
 function explain(findings: Findings, options: ExplainOptions, traces: TraceAnswer | undefined): number {
   const { incident, now, logs, statuses, configurations, isAllRead, isPartial } = findings
-  const [configuration] = logs.size + statuses.length === 0 ? configurations : []
+  const [configuration] = logs.size + statuses.length === 0 && !traces ? configurations : []
   const names = [...statuses.map(({ file }) => file), ...logs.values()]
   const found =
     configuration && now.length === 0

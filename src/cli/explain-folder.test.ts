@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { simulateStores } from '../../conformance/suites/viewer/simulated.ts'
 import { printed } from '../testing/printed.ts'
 import { run } from './explain.ts'
 
@@ -36,3 +37,10 @@ test.each(['localhost', 'localhost.localdomain'])(
     expect(text).toMatch(/on the node of one lost its peer.*Over: +No recognised line/s)
   },
 )
+
+test('a configuration beside the traces does not hide their incidents', async () => {
+  const acts = [{ at: 30_000, kind: 'crash', node: 2 }]
+  await simulateStores(path.join(root, 'traced'), { nodes: 3, resources: 0, ms: 60_000, acts })
+  const { text } = await explainFolder('traced', { 'corosync.conf': 'totem {\n  version: 2\n}' })
+  expect(text).toContain('node-2 fell silent')
+})

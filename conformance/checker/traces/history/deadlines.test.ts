@@ -44,6 +44,15 @@ describe('a deadline', () => {
     expect((await check(late, answered, 'pauses <= 1')).reasons).toEqual([expect.stringContaining('permits pauses')])
   })
 
+  test('is in doubt if it is missed only while a silent node counts as up', async () => {
+    const released = 'leadsTo answered: 1.waiting ~> not 1.waiting or not 2.up within 1s'
+    const lines = [...started, ...asked, ...at(1900, line(1, 'stop'))]
+    expect((await check(lines, released, 'crashes <= 1')).reasons).toEqual([
+      expect.stringContaining('not with node 2 down'),
+    ])
+    expect(outcomesOf(await check(lines, released))).toEqual(['violated'])
+  })
+
   test('does not count the recorded pauses, which may overlap', () => {
     const steps = [{ time: 0 }, { time: 50, paused: 30 }, { time: 60, paused: 20 }, { time: 100, paused: 10 }]
     const clock = RunClock.of({ by: 'times', steps })

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import { armed } from '../../../../src/core/stack.ts'
 import { nameOf } from '../../../../src/explore/state/clock.ts'
+import type { TWorld } from '../../../../src/lang/typed.ts'
 import { isRealTime } from '../runtime/report.ts'
 import { lateSlack } from '../runtime/rules.ts'
 import { type History, isStart, locationOf, type Step } from './history.ts'
@@ -56,4 +57,17 @@ function* latestCrashes(steps: readonly Step[]): Generator<[location: string, ti
       Math.min(next?.time ?? Infinity, ...armed(state).map(one => times.get(nameOf(one)) ?? Infinity)),
     ]
   }
+}
+
+/** The sets of further nodes that may have crashed after their last lines, as far as the world has crashes. */
+export function unseenCrashes({ ending, silent }: Ends, world: TWorld): (readonly NodeId[])[] {
+  return crashesIn(world) ? eachAndAll([...ending, ...silent]) : []
+}
+
+export function crashesIn({ faults }: TWorld): boolean {
+  return faults.crashes > 0 || faults.reboots > 0
+}
+
+export function eachAndAll(nodes: readonly NodeId[]): (readonly NodeId[])[] {
+  return [...nodes.slice(0, 16).map(node => [node]), ...(nodes.length > 1 ? [nodes] : [])]
 }

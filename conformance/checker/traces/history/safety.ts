@@ -3,7 +3,7 @@ import { readsOf } from '../../../../src/explore/model/close.ts'
 import type { TWorld } from '../../../../src/lang/typed.ts'
 import type { Outcome, Rejection } from '../judgement.ts'
 import { Lattice, type SearchResult } from './cuts.ts'
-import type { Ends } from './ends.ts'
+import { crashesIn, type Ends, eachAndAll } from './ends.ts'
 import { type History, locationOf, rejectionAt, type Step } from './history.ts'
 import { type Interpretation, interpret, leftBehind } from './local-states.ts'
 import type { Observer } from './observer.ts'
@@ -110,12 +110,4 @@ function* interpretationsOf(
       certain: false,
     }
   if (crashesIn(world)) for (const gone of eachAndAll(silent)) yield without([...ended, ...gone], false)
-}
-
-function crashesIn({ faults }: TWorld): boolean {
-  return faults.crashes > 0 || faults.reboots > 0
-}
-
-function eachAndAll(nodes: readonly NodeId[]): (readonly NodeId[])[] {
-  return [...nodes.slice(0, 16).map(node => [node]), ...(nodes.length > 1 ? [nodes] : [])]
 }
