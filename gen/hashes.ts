@@ -182,7 +182,7 @@ export const $hashes = {
   'satellite/models/satellite.OrderPort': '29e47a79de70d6e21de05a0bfff7dd91cd34e5211f952b3383e58b653e6d3a7b',
   'satellite/models/satellite.SatelliteTalker': 'eb74d4bebbac65ccc52221403cbbab52c7dac42c9f799c3eec552a16f8645600',
   'satellite/models/satellite.Bonds': 'd2805e39ce8122994a5b400fa3f1d52a1b4f5f10750ab49f887e492dbb4cd402',
-  'satellite/models/satellite.Forwarded': '0e84ec19b96d5b91e3ac82a4fe4b6d051eb979e61b67d99b7db0952b2c0f49a2',
+  'satellite/models/satellite.Forwarded': 'e269d75ce6c355ed280142027718be1887d27376654c983f8bb87a33f2eef7a2',
   'satellite/models/satellite.Beyond': 'cf5aa0c5cab02b498ae08e6cac70710c6a3891e308eabc9665324ba1e6d9f276',
   'satellite/models/satellite.Whole': 'd668c0274b5e73665189eb84344a090f4cf0cf21e0e37db6e981dd3364d1d942',
   'satellite/parent.Parent': 'c4629b08db3b99d1181a52d42cea106f692982560ea38332d8116dd2c74f4856',

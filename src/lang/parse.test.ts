@@ -27,7 +27,10 @@ describe('a syntax error', () => {
     ],
     ['machine M { on S { x := } }', ['1:25 MU001 expected an expression, found `}`']],
     ['machine M { state { } x }', ['1:23 MU001 expected a part of the machine or `}`, found `x`']],
-    ['model M { world { crashes <= 1 rain } }', ['1:32 MU001 expected a clause of the world or `}`, found `rain`']],
+    [
+      'model M { world { crashes <= 1 rain } }',
+      ['1:32 MU001 expected a clause of the world, `at` or `}`, found `rain`'],
+    ],
     ['fn f(a: int, by: int): int = a', ['1:14 MU008 `by` is a reserved word, so it cannot be a name: expected a name']],
     [
       'const x: bool = a < b < c',

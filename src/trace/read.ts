@@ -97,12 +97,6 @@ function lineOf(raw: RawLine, compact: boolean): Line {
 }
 
 function parseLine(at: LineLocation, compact: boolean): Line {
-  const deep = tooDeepAt(at.text)
-  if (deep !== undefined)
-    return {
-      kind: 'problem',
-      diagnostic: diagnostic(at, 'TR002', deep, `the line is nested more than ${maxDepth} deep`),
-    }
   let json: unknown
   try {
     json = JSON.parse(at.text)
@@ -111,6 +105,12 @@ function parseLine(at: LineLocation, compact: boolean): Line {
     const found = offset >= at.text.length ? 'the line ends too early' : `unexpected ${JSON.stringify(at.text[offset])}`
     return { kind: 'problem', diagnostic: diagnostic(at, 'TR001', offset, `not JSON: ${found}`) }
   }
+  const deep = tooDeepAt(at.text)
+  if (deep !== undefined)
+    return {
+      kind: 'problem',
+      diagnostic: diagnostic(at, 'TR002', deep, `the line is nested more than ${maxDepth} deep`),
+    }
   const isHeader = typeof json === 'object' && json !== null && 'muster' in json
   const version = isHeader ? ((json as { version?: unknown }).version ?? formatVersion) : formatVersion
   if (version !== formatVersion && version !== compactVersion) {

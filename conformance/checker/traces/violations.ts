@@ -86,8 +86,12 @@ const meanings: Readonly<Record<string, (scene: Scene, names: Names) => string |
     const partitions = new Set(quorate.flatMap(([, { current }]) => (current.size > 0 ? `that of ${of(current)}` : [])))
     return `separate partitions had quorum at once: ${[...partitions].join(', and ')}`
   },
-  reallyOff: (_, { own }) =>
-    `an operator had confirmed that ${own} was off, but it kept running with a resource that has started elsewhere`,
+  reallyOff: ({ at, monitor }, { own }) => {
+    const { declaredOff, active } = monitor as unknown as RecordedActivityState
+    const twice = [...declaredOff].filter(([role, nodes]) => nodes.has(at) && active.has(role))
+    const names = listed([...new Set(twice.map(([role]) => role.resource))], 3)
+    return `an operator had confirmed that ${own} was off, but it still had ${names} after the start elsewhere`
+  },
   staysAway: (scene, names) => `${fenced(scene, names)}, but rejoined the ring without a restart`,
   runsNothing: (scene, names) => `${fenced(scene, names)}, but still ran ${(scene.signal as Finished).job.name}`,
   neverExits: (scene, names) => `${fenced(scene, names)}, but kept running until its shutdown`,

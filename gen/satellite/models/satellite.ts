@@ -54,6 +54,8 @@ import {
   LostShape,
   type Missed,
   MissedShape,
+  type ParentLeft,
+  ParentLeftShape,
   type QuorumForwarded,
   QuorumForwardedShape,
   type Reached,
@@ -877,6 +879,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .with('start', () => () => {})
     .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
     .with('crash', () => (x, { at }) => onCrashOfForwarded(x, at))
+    .with('ParentLeft', () => (x, { at }) => onParentLeft(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecordedOfForwarded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -896,9 +899,15 @@ function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
-function onUnrecordedOfForwarded(x: ForwardedWork, node: NodeId): void {
+/** Its daemon exits, also if no parent has answered. */
+function onParentLeft(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(2, dropKeys(state.quorate, setOf<NodeId>([node])))
+}
+
+function onUnrecordedOfForwarded(x: ForwardedWork, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(3, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
 const settingsOfForwarded: Settings<ForwardedConfig> = {
@@ -910,7 +919,8 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 const sitesOfForwarded: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
   /* 1 */ { kind: 'assign', file, line: 199, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 2 */ { kind: 'assign', file, line: 200, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 201, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 3 */ { kind: 'assign', file, line: 202, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -934,7 +944,12 @@ export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   state: rulesOfForwarded.state,
   timers: [],
   receives: [],
-  hears: [QuorumForwardedShape, UnrecordedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [
+    QuorumForwardedShape,
+    ParentLeftShape,
+    UnrecordedShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
   sends: [],
   emits: [],
   sites: sitesOfForwarded,
@@ -1044,18 +1059,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 222, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 224, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 225, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 228, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 230, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 230, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 233, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 236, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 238, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 241, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 242, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 243, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 224, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 226, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 227, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 230, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 232, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 232, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 235, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 238, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 240, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 243, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 244, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 245, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1140,7 +1155,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 257, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 259, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {

@@ -4,7 +4,7 @@
 use totem/recording: Unrecorded
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
 use votequorum/messages: QuorumChanged, RingQuorum, AuthorityChanged
-use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded
+use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded, ParentLeft
 use satellite/parent: Parent
 use satellite/messages: Ownership, ParentMessage, ParentMulticast, ParentDeliver, parentOf
 
@@ -197,6 +197,8 @@ monitor Forwarded {
     quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }
   }
   on crash at node { quorate := quorate - { node } }
+  /// Its daemon exits, also if no parent has answered.
+  on ParentLeft at node { quorate := quorate - { node } }
   on Unrecorded at node { quorate := quorate - { node } }
 }
 

@@ -46,6 +46,7 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
     name: machine.name,
     module: machine.module,
     hash: machine.hash,
+    ...(machine.imports !== undefined && { imports: machine.imports }),
     config: machine.config.map(field => ({
       ...declared(field),
       optional: (field.deployed ?? field.initial) !== undefined,
