@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { BinaryOp, Expr } from '../tree.ts'
 import type { TExpr, TOp, Type } from '../typed.ts'
 import { didYouMean, failed, report, type Scope } from './context.ts'
@@ -79,13 +80,17 @@ function isOption(scope: Scope, right: Expr, type: Type): boolean {
   return made.type.kind === 'option'
 }
 
-/** In `n.phase in { Idle, Busy }`, the left side says whose variants these are. */
+/** In `n.phase in { Idle, Busy }`, the left side says whose variants these are, unless they are in scope. */
 function casesWanted(scope: Scope, left: Expr, right: Expr): Type | undefined {
   if ((right.kind !== 'set' && right.kind !== 'list') || right.items.some(one => one.kind !== 'upper')) return undefined
-  const { type } = infer(
-    { ...scope, program: { ...scope.program, diagnostics: [] }, slots: new Map(scope.slots) },
-    left,
-  )
+  const trial = {
+    ...scope,
+    program: { ...scope.program, diagnostics: [] as Diagnostic[] },
+    slots: new Map(scope.slots),
+  }
+  infer(trial, right)
+  if (trial.program.diagnostics.length === 0) return undefined
+  const { type } = infer(trial, left)
   return type.kind === 'enum' ? { kind: right.kind, of: type } : undefined
 }
 

@@ -173,6 +173,11 @@ const stumbles = {
     operator Vote                             ⇒ signal`,
 }
 
+test('the phases of a node can be listed in a property', () => {
+  const text = spec({ world: 'links soup', model: 'always calm: forall n in nodes: n.phase in { Idle, Leader }' })
+  expect(check([{ module: 'x', file: 'x.mu', text }]).diagnostics.filter(one => one.severity === 'error')).toEqual([])
+})
+
 describe.each(Object.entries(stumbles))('in the %s', (place, rows) => {
   const pairs = rows
     .trim()
