@@ -16,4 +16,9 @@ import type { Rec } from '../../src/core/value.ts'
  */
 export type Unrecorded = Rec & { readonly kind: 'Unrecorded' }
 
+/** The node's trace shows that its daemon has exited without a crash. */
+export type StoppedCleanly = Rec & { readonly kind: 'StoppedCleanly' }
+
 export const UnrecordedShape: RecordShape = { kind: 'record', name: 'Unrecorded', tag: true, fields: [] }
+
+export const StoppedCleanlyShape: RecordShape = { kind: 'record', name: 'StoppedCleanly', tag: true, fields: [] }

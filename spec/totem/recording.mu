@@ -6,3 +6,6 @@
 /// The node may have taken, or may yet take, steps that no trace has. A monitor must forget what those could change. One that does
 /// not handle this signal is not checked beyond a gap.
 signal Unrecorded
+
+/// The node's trace shows that its daemon has exited without a crash.
+signal StoppedCleanly

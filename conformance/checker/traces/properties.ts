@@ -271,7 +271,7 @@ class Properties {
   #down(node: NodeId, crashed: boolean): Violation | undefined {
     this.#up.delete(node)
     this.#regroup()
-    const failed = crashed ? this.#notifyMonitors(rec({ kind: crash.name }), node) : undefined
+    const failed = this.#notifyMonitors(rec({ kind: crashed ? crash.name : 'StoppedCleanly' }), node)
     return failed ?? this.#checkAll()
   }
 

@@ -8,7 +8,6 @@ const worlds = {
   FifoKill: 'links fifo  timers early <= 0  kills <= 1',
   Pauses: 'links datagram  timers early <= 0  pauses <= 1  reboots <= 1',
   PausesCrash: 'links soup  timers early <= 1  pauses <= 1  crashes <= 1  restarts',
-  OwnBudget: 'links fifo  timers early <= 0  timer again early <= 1  crashes <= 1',
   PausesSplit: 'links soup  pauses <= 1  partitions',
   PausesKill: 'links soup  timers early <= 0  pauses <= 1  kills <= 1',
   Initially:

@@ -54,8 +54,6 @@ import {
   LostShape,
   type Missed,
   MissedShape,
-  type ParentLeft,
-  ParentLeftShape,
   type QuorumForwarded,
   QuorumForwardedShape,
   type Reached,
@@ -63,7 +61,7 @@ import {
   type SequenceNumber,
   SequenceNumberShape,
 } from '../../satellite/satellite.ts'
-import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
+import { type StoppedCleanly, StoppedCleanlyShape, type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -879,7 +877,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .with('start', () => () => {})
     .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
     .with('crash', () => (x, { at }) => onCrashOfForwarded(x, at))
-    .with('ParentLeft', () => (x, { at }) => onParentLeft(x, at))
+    .with('StoppedCleanly', () => (x, { at }) => onStoppedCleanly(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecordedOfForwarded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -899,8 +897,8 @@ function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
-/** Its daemon exits, also if no parent has answered. */
-function onParentLeft(x: ForwardedWork, node: NodeId): void {
+/** A satellite whose parent does not answer exits while it is quorate. */
+function onStoppedCleanly(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(2, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
@@ -919,7 +917,7 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 const sitesOfForwarded: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
   /* 1 */ { kind: 'assign', file, line: 199, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 2 */ { kind: 'assign', file, line: 201, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 201, column: 31, text: 'quorate := quorate - { node }', field: 'quorate' },
   /* 3 */ { kind: 'assign', file, line: 202, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
@@ -946,7 +944,7 @@ export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   receives: [],
   hears: [
     QuorumForwardedShape,
-    ParentLeftShape,
+    StoppedCleanlyShape,
     UnrecordedShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],

@@ -1,10 +1,10 @@
 /// Models of satellites and their parents. A sequencer node (`Order`) replaces the ring below the parents. Like extended virtual
 /// synchrony, it delivers messages in one total order to the members of each ring.
 
-use totem/recording: Unrecorded
+use totem/recording: StoppedCleanly, Unrecorded
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
 use votequorum/messages: QuorumChanged, RingQuorum, AuthorityChanged
-use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded, ParentLeft
+use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded
 use satellite/parent: Parent
 use satellite/messages: Ownership, ParentMessage, ParentMulticast, ParentDeliver, parentOf
 
@@ -197,8 +197,8 @@ monitor Forwarded {
     quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }
   }
   on crash at node { quorate := quorate - { node } }
-  /// Its daemon exits, also if no parent has answered.
-  on ParentLeft at node { quorate := quorate - { node } }
+  /// A satellite whose parent does not answer exits while it is quorate.
+  on StoppedCleanly at node { quorate := quorate - { node } }
   on Unrecorded at node { quorate := quorate - { node } }
 }
 

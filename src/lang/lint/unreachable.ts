@@ -28,7 +28,7 @@ export function lintWorld({ model, activity }: Analysed): Diagnostic[] {
 }
 
 /** Signals that monitors get from `muster conform` alone. */
-const fromTraces = ['RecordedAt', 'SaveLost', 'StateLost', 'Unrecorded']
+const fromTraces = ['RecordedAt', 'SaveLost', 'StateLost', 'Unrecorded', 'StoppedCleanly']
 
 /** Warns about handlers that no model and no scenario reaches. */
 export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
