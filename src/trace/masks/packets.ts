@@ -143,9 +143,11 @@ export class Fragments {
     this.#noteEnd(of)
   }
 
+  /** Corosync numbers the fragments of a synchronisation anew, so a finished message may lie between two fragments with its numbers. */
   #endBefore(of: SequencedMessage): OpenEnd | undefined {
-    const end = this.#ends.get(`${of.from} ${(of.body as Packet).continues}`)?.findLast(one => order(one.of, of) < 0)
-    return end?.next && order(end.next, of) !== 0 ? undefined : end
+    return this.#ends
+      .get(`${of.from} ${(of.body as Packet).continues}`)
+      ?.findLast(one => order(one.of, of) < 0 && (!one.next || order(one.next, of) === 0))
   }
 
   #noteEnd(of: SequencedMessage): void {

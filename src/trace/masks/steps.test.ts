@@ -12,7 +12,7 @@ import { createHost } from '../../runtime/host/host.ts'
 import { loadSpecs, shippedFolder } from '../../spec-loader/load.ts'
 import { corosyncStack } from '../../spec-loader/stacks.ts'
 import { clearInBody, showsApplications } from './bodies.ts'
-import { clearIn, prefixAfter } from './packets.ts'
+import { clearIn, Fragments, prefixAfter } from './packets.ts'
 import { valueMask } from './values.ts'
 
 const ids = [1, 2, 3]
@@ -126,4 +126,20 @@ test("a header may be cut at any byte, as corosync's are", () => {
   const message = `\x01\0\x01\0a\x03\0\x02\0${'\0'.repeat(180)}${secret.repeat(5)}`
   for (let at = 1; at < message.length; at++)
     expect(clearIn(prefixAfter('', message.slice(0, at)), message.slice(at))).toBe(Math.max(0, 189 - at))
+})
+
+test('a message of a synchronisation may use the number of a fragment that awaits its continuation', () => {
+  const fragments = new Fragments(0)
+  function receive(ring: number, seq: number, piece: string, continues: number, goesOn: number) {
+    const body = rec({ kind: 'Packet', pieces: List.of(piece), continues, goesOn })
+    const of = rec({ ring: rec({ rep: 3, seq: ring }), seq, from: 3, body })
+    const parts = [{ effects: [{ kind: 'emit', signal: rec({ kind: 'Delivered', of }) }] }]
+    fragments.observe({ kind: 'message', from: 3, message: rec({ kind: 'Mcast', of }) }, { parts, state: [{}] })
+    return clearIn(fragments.prefixOf(body.pieces), piece)
+  }
+  const message = `\x01\0\x01\0a\x03\0\x02\0${'\0'.repeat(180)}${secret.repeat(5)}`
+  receive(4, 227, message.slice(0, 28), 0, 1)
+  receive(8, 11, 'a list of joins', 0, 1)
+  receive(8, 12, 'and its end', 1, 0)
+  expect(receive(8, 54, message.slice(28), 1, 0)).toBe(189 - 28)
 })
