@@ -51,8 +51,8 @@ async function watch(c: Cluster, page: Page, satellites: string): Promise<void> 
     c.until(`the table ${table} shows ${pattern}`, async () =>
       pattern.test(String(await page.evaluate(`document.querySelector('[aria-label="${table}"]')?.innerText`))),
     )
-  await shows('Resources', /web\tsite\t.*Started op3/)
-  await shows('Resources', /db\tdb-clone\t.*Promoted op2\nUnpromoted op1 op3/)
+  await shows('Resources', /web\tStarted op3\tsite/)
+  await shows('Resources', /db\tPromoted op2\nUnpromoted \[ op1 op3 \]\tdb-clone/)
   await shows('Nodes', /op1\tonline\t[\s\S]*rack=<b>7<\/b>/)
 
   await shows('Satellites', /101\tnone/)
@@ -75,7 +75,7 @@ async function watch(c: Cluster, page: Page, satellites: string): Promise<void> 
   await c.powerOff(c.last)
   await shows('Fencing', /op3\treboot\top1\tsuccess/)
   await shows('Nodes', /op3\toffline/)
-  await shows('Resources', /web\tsite\t.*Started op[12]/)
+  await shows('Resources', /web\tStarted op[12]\tsite/)
   await shows('Recent events', /op3 is fenced/)
   await page.screenshot(path.join(c.lab.folder, 'status.png'))
   c.expect(`the page has no errors: ${page.errors.join('; ')}`, page.errors.length === 0)
