@@ -7,7 +7,7 @@ import { withValue } from '../../../policy/edits/values.ts'
 import { cib, trial } from '../../../runtime/resources/testing/cib.ts'
 import { operated } from './testing/operated.ts'
 
-const { node, typed, done, exported, saved, refused, tool } = operated(
+const { node, done, exported, saved, refused, tool } = operated(
   { beforeEach, afterEach },
   cib(trial('web') + trial('db')),
 )
@@ -62,8 +62,19 @@ test('a replacement does not bring back a value from the middle of a run, althou
   for (const value of [1, 2]) await score(value)
   const file = saved(await edited())
   for (const value of [3, 1]) await score(value)
-  expect((await typed(`cib replace ${file}`)).stderr).toContain('lag of alpha keeps its present value')
+  await done(`cib replace ${file}`)
   expect(await exported()).toMatch(/name="lag" value="1".*id="mine"/s)
+})
+
+test('an export from the middle of a run keeps its edits of node attributes, or is refused', async () => {
+  await done('node attribute alpha rack=7')
+  for (const value of [1, 2]) await score(value)
+  const text = await exported()
+  for (const value of [3, 4]) await score(value)
+  await refused(`cib replace ${saved(text.replace('name="lag" value="2"', 'name="lag" value="9"'))}`, 'stale version')
+  await done(`cib replace ${saved(text.replace('name="rack" value="7"', 'name="rack" value="8"'))}`)
+  expect(await exported()).toContain('name="rack" value="8"')
+  expect(await exported()).toContain('name="lag" value="4"')
 })
 
 test('a replacement can edit the value of an agent, unless the agent has changed it too', async () => {

@@ -19,7 +19,7 @@ import { accessDenied } from './access.ts'
 import { epochOfPatch, parsed, patched, patchSummary, rolledBack } from './changes.ts'
 import type { Editor, EditRequest, EditResult, Preview } from './editor.ts'
 import { epochOf, exportedAt, oldestEpoch } from './export.ts'
-import { haveOnlyAgentsWritten, withValuesOfAgents } from './late-replacement.ts'
+import { haveOnlyAgentsWritten, withDigest, withValuesOfAgents } from './late-replacement.ts'
 
 /** The answer to `cib-history`, the newest change first. `oldest` is the earliest epoch that can be restored; `at` is in seconds. */
 export type CibHistory = {
@@ -45,25 +45,23 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     cib: ({ status, epoch = epochOf(configuration()) }) => {
       if (status && epoch !== epochOf(configuration())) return { error: 'the history has no status' }
       const root = exportedAt(configuration(), epoch)
-      return 'error' in root ? root : { xml: printVerbatim(status ? withStatus(root, node, state()) : root), epoch }
+      if ('error' in root) return root
+      const shown = status ? withStatus(root, node, state()) : withDigest(root, configuration())
+      return { xml: printVerbatim(shown), epoch }
     },
-    'cib-replace': async ({ cib, epoch, besideAgents, dryRun, checkAgents, summary = 'replace' }) => {
+    'cib-replace': ({ cib, epoch, besideAgents, dryRun, checkAgents, summary = 'replace' }) => {
       const file = parsed(cib)
       if ('error' in file) return file
-      let notes: readonly string[] = []
       const since = besideAgents ? epoch : undefined
       const stillApplies: EditRequest['stillApplies'] = (_, isAmbiguous) =>
         since !== undefined && !isAmbiguous && haveOnlyAgentsWritten(configuration(), since)
-      const change: EditRequest['change'] = root => {
-        if (since === undefined || since === epochOf(configuration())) return file
-        const merged = withValuesOfAgents(file, since, configuration(), root)
-        if ('error' in merged) return merged
-        notes = merged.warnings
-        return merged.root
-      }
+      const change: EditRequest['change'] = root =>
+        since === undefined || since === epochOf(configuration())
+          ? file
+          : withValuesOfAgents(file, since, configuration(), root)
       // `--force` switches the check of agents off. Other clients leave that field out.
       const request = { summary, epoch, checkAgents, whole: true, acceptsCost: checkAgents === false }
-      return withWarnings(await submit(dryRun, { ...request, stillApplies, change }), notes)
+      return submit(dryRun, { ...request, stillApplies, change })
     },
     'cib-patch': async ({ patch: text, epoch: given, force, dryRun, checkAgents, summary }) => {
       const patch = parsed(text)
