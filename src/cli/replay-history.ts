@@ -1,11 +1,8 @@
-import path from 'node:path'
 import { leadInMs } from '../../conformance/checker/traces/conform.ts'
 import type { Judgement } from '../../conformance/checker/traces/judgement.ts'
-import { firstHeaderOf } from '../../conformance/checker/traces/segments.ts'
 import type { ReplayedEvent } from '../../conformance/checker/traces/selection.ts'
 import { Clocks, instantOf } from '../../conformance/checker/traces/sites/clocks.ts'
 import { lossOf } from '../../conformance/checker/traces/stretch.ts'
-import { groupedBy } from '../core/lists.ts'
 import type { Entry, Recorded } from '../history/entries.ts'
 import { History } from '../history/history.ts'
 import { type Account, accountOf } from '../history/incidents.ts'
@@ -13,7 +10,7 @@ import { exactly } from '../history/moments.ts'
 import { Observer } from '../history/observer.ts'
 import type { Step } from '../history/step.ts'
 import { clocksAgree, type Reading, Timebase } from '../history/timebase.ts'
-import type { Event, Header } from '../trace/format.ts'
+import type { Event } from '../trace/format.ts'
 import type { Instant } from '../trace/instants.ts'
 import type { Window } from '../trace/segments.ts'
 import type { Recording, Stored } from './conform/recordings.ts'
@@ -84,12 +81,11 @@ export async function replayHistory<F extends Follower>(
 }
 
 async function replay<F extends Follower>(
-  { recordings: given, named = text => text }: Given,
+  { recordings, named = text => text }: Given,
   { since, until, spec, isOrdered }: HistoryOptions & { readonly isOrdered?: boolean },
   timebase: Timebase | undefined,
   follow?: () => F,
 ): Promise<Replay<F> | string> {
-  const recordings = ringsApart(given)
   // The replication of a CIB between sites has neither nodes nor resources.
   const observed = withoutEvidence(recordings).filter(one => !/(?:^|\.)replication\.[^.]+$/.test(one.name))
   const nameOfFile = new Map(observed.flatMap(({ name, files }) => files.map(file => [file, name] as const)))
@@ -209,45 +205,7 @@ function entriesOf(judgement: Judgement, { keyOf }: Observer, timebase: Timebase
   )
   if (judgement.judgement !== 'rejected') return [...gaps, ...primaries]
   const { node, index, time, why } = judgement.rejection
-  const error = /^the node halted with "(.*?)"?, at the input /.exec(why)?.[1]
+  const error = /^the node halted with "(.*?)"?(?:, at the input |$)/.exec(why)?.[1]
   const kind = error === undefined ? 'rejection' : 'halt'
   return [...gaps, ...primaries, { kind, ...placed(node, time, index), why: error ?? why }]
-}
-
-/** Separates the rings of different sites. State folders do not say to which ring they belong, but each header lists the nodes of its ring. */
-export function ringsApart(recordings: readonly Recording[]): Recording[] {
-  const names = new Set(recordings.map(one => one.name))
-  return recordings.flatMap(({ name, files }) => {
-    const rings: { readonly nodes: Set<string>; readonly files: string[] }[] = []
-    const stores = [...groupedBy(files, file => path.dirname(file)).values()].map(own => ({
-      own,
-      header: firstHeaderOf(own),
-    }))
-    for (const { own, header } of stores.sort((a, b) => nodesIn(b.header).length - nodesIn(a.header).length)) {
-      const nodes = nodesIn(header)
-      const hasId = (one: (typeof rings)[number]): boolean =>
-        [...one.nodes].some(node => node.startsWith(`${header?.node} `))
-      const known =
-        nodes.length > 0 ? rings.find(ring => nodes.some(one => ring.nodes.has(one))) : (rings.find(hasId) ?? rings[0])
-      if (known) known.files.push(...own)
-      else rings.push({ nodes: new Set(nodes), files: [...own] })
-    }
-    return rings.map((ring, i) => {
-      let [own, number] = [name, 1]
-      while (i > 0 && names.has(own)) own = `${name.replace(/:\d+$/, '')}:${++number}`
-      names.add(own)
-      return { name: own, files: ring.files }
-    })
-  })
-}
-
-/** The id and name of each node in the first CIB of a ring node. Other daemons have none. */
-function nodesIn(header: Header | undefined): string[] {
-  const { hosts, cib } = (header?.config.Controller?.initial ?? {}) as {
-    hosts?: unknown
-    cib?: { nodes?: { name?: unknown }[] }
-  }
-  return (Array.isArray(hosts) ? hosts : [])
-    .filter(Array.isArray)
-    .map(([id, host]) => `${id} ${cib?.nodes?.[host]?.name}`)
 }

@@ -19,7 +19,7 @@ import { tracksOf } from '../report/tracks/of-history.ts'
 import { utcText } from '../trace/rechecks.ts'
 import type { Recording } from './conform/recordings.ts'
 import type { Verdict } from './conform/stored.ts'
-import { type HistoryOptions, type Replayed, replayHistory, ringsApart, withoutEvidence } from './replay-history.ts'
+import { type HistoryOptions, type Replayed, replayHistory, withoutEvidence } from './replay-history.ts'
 import { warningsOf } from './trace-warnings.ts'
 
 export interface Drawing {
@@ -49,11 +49,10 @@ const warn = (text: string): void => void process.stderr.write(`muster: ${text}\
 
 /** Replays traces for drawings, since a store has only the inputs of its steps. Returns a text if there is nothing to draw. */
 export async function replayFor(
-  given: readonly Recording[],
+  all: readonly Recording[],
   drawn: readonly Drawing[],
   options: ReplayOptions,
 ): Promise<Replay | string> {
-  const all = ringsApart(given)
   const names = all.map(one => one.name)
   const first = all.find(one => one.name === (options.recording ?? names[0]))
   if (!first) return `there is no recording ${options.recording}; found ${names.join(', ')}`

@@ -19,6 +19,7 @@ export async function correctRuns(): Promise<SuiteResult> {
   compileBriefly()
   const spec = await shippedSpec()
   const failures: { name: string; lines: string[] }[] = []
+  const silent: typeof failures = []
   const counts = { correct: 0, undetermined: 0, excused: 0, excusedRejected: 0 }
   for (const seed of seeds) {
     const line = await withRecordedRun(drawTrial({ spec }, seed), async recorded => {
@@ -29,7 +30,11 @@ export async function correctRuns(): Promise<SuiteResult> {
       if (run.excused > 0) {
         counts.excused++
         counts.excusedRejected += Number(rejectionIn(whole) !== undefined)
-        return `was active at two sites: ${rejectionIn(whole) ?? doubtIn(whole) ?? 'accepted'}`
+        const warning = whole.find(one => one.recording === 'sites')?.warnings?.[0]?.text
+        const said = rejectionIn(whole) ?? doubtIn(whole) ?? warning
+        if (!said)
+          silent.push({ name: `seed ${seed}`, lines: ['a resource was active at two sites, and no verdict says so'] })
+        return `was active at two sites: ${said ?? 'accepted'}`
       }
       const without = random(seed).pick(machines)
       const partial = await check([without])
@@ -47,8 +52,16 @@ export async function correctRuns(): Promise<SuiteResult> {
   const { correct, undetermined, excused, excusedRejected } = counts
   const told = [
     `of ${correct} correct runs from seed ${seeds[0]}, ${failures.length} are rejected and ${undetermined} undetermined`,
-    `of ${excused} runs with a resource at two sites, ${excusedRejected} are rejected`,
+    `of ${excused} runs with a resource at two sites, ${excusedRejected} are rejected, and ${silent.length} accepted without a warning`,
   ]
   const matched = correct - failures.length
-  return { suite: 'verdicts', played: correct, matched, looks: 2 * correct, failures, leftOut: [], told }
+  return {
+    suite: 'verdicts',
+    played: correct,
+    matched,
+    looks: 2 * correct,
+    failures: [...failures, ...silent],
+    leftOut: [],
+    told,
+  }
 }

@@ -9,12 +9,16 @@ import type { Header } from '../../trace/format.ts'
 /**
  * Numbers the rings of these stores, which are given with their segments. Sites have rings of their own, with the same node ids, but
  * their nodelists have no node in common. A store without a nodelist belongs to the ring that has it as a satellite, or else to the first.
+ * If no store has a nodelist, the nodes of their CIBs serve instead.
  */
 export function ringsOf(stores: ReadonlyMap<string, readonly string[]>): Map<string, number> {
   const headers = new Map([...stores].map(([store, files]) => [store, endsOf(files)]))
   let rings: { readonly nodes: ReadonlySet<string>; readonly stores: readonly string[] }[] = []
-  for (const [store, own] of headers) {
-    const nodes = [...own.map(one => one.file ?? ''), reportedFile(store)].flatMap(nodesIn)
+  const listed = [...headers].map(
+    ([store, own]) => [store, [...own.map(one => one.file ?? ''), reportedFile(store)].flatMap(nodesIn)] as const,
+  )
+  const named = [...headers].map(([store, own]) => [store, own.flatMap(nodesOfCib)] as const)
+  for (const [store, nodes] of listed.some(([, nodes]) => nodes.length > 0) ? listed : named) {
     if (nodes.length === 0) continue
     const met = rings.filter(ring => nodes.some(one => ring.nodes.has(one)))
     const joined = {
@@ -58,6 +62,17 @@ function reportedFile(store: string): string {
 
 function nodesIn(text: string): string[] {
   return sectionsAt(text, 'nodelist.node').map(node => `${node.get('name')} ${node.get('ring0_addr')}`)
+}
+
+/** The id and name of each node in the first CIB of a ring node. Other daemons have none. */
+function nodesOfCib({ config }: Header): string[] {
+  const { hosts, cib } = (config.Controller?.initial ?? {}) as {
+    hosts?: unknown
+    cib?: { nodes?: { name?: unknown }[] }
+  }
+  return (Array.isArray(hosts) ? hosts : [])
+    .filter(Array.isArray)
+    .map(([id, host]) => `${id} ${cib?.nodes?.[host]?.name}`)
 }
 
 function hasSatellite({ config }: Header, node: number | undefined): boolean {

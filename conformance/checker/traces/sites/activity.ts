@@ -126,7 +126,7 @@ export class Activity {
         .get(job.name)
         ?.find(one => one.promoted === promoted)
       const isShown = works && (!promoted || isPromoted)
-      if (dependent) revise(own, job, promoted, status === 0 ? code : undefined, isShown)
+      if (dependent) revise(own, job, promoted, status === 0 ? code : undefined)
       else end(own, role, own.latest.until)
       if (!isShown || !dependent) open.delete(role)
       else if (span && began !== undefined && instantOf(stretch, began).time > span.until.time)
@@ -146,14 +146,14 @@ export class Activity {
 }
 
 /** Applies a result to what the node believes of a role. `code` is absent unless the agent ran to its end. */
-function revise(own: NodeActivity, job: Job, promoted: boolean, code: number | undefined, isShown: boolean): void {
+function revise(own: NodeActivity, job: Job, promoted: boolean, code: number | undefined): void {
   const role = roleOf(job, promoted)
   const [earlier, now] = [own.unended.get(role), own.latest.until]
   if (code === 0 && lowered[job.task]?.includes(promoted)) end(own, role, now, own.open.get(role)?.until)
   else if (job.task !== 'monitor') return
   else if (code === notRunning || (promoted && code === 0)) end(own, role, now)
-  // If it is found again after a restart of the daemon, it has probably been active meanwhile.
-  else if (earlier && isShown) earlier.believed = own.latest
+  // If it is found again after a restart of the daemon, or its probe fails, it has probably been active meanwhile.
+  else if (earlier) earlier.believed = own.latest
 }
 
 function end({ unended }: NodeActivity, role: string, now: Instant, until?: Instant): void {

@@ -1,3 +1,4 @@
+import type { Instant } from '../../../../src/trace/instants.ts'
 import type { Coverage, Judgement } from '../judgement.ts'
 import { timeText } from '../runtime/report.ts'
 import type { Follower } from '../selection.ts'
@@ -107,7 +108,7 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
   const gap = (a: Span, b: Span): number => ends.get(a)?.(b.called) ?? -Infinity
   for (const [earlier, later] of rivalsIn(sites)) {
     const ms = lead(later, earlier)
-    for (const one of unprovenEnd(earlier, later)) found.unproven.set(one.text, one)
+    for (const one of unprovenEnd(earlier, later, clocks)) found.unproven.set(one.text, one)
     if (ms > 0 && lead(earlier, later) > 0) {
       if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
     } else if (gap(earlier, later) < 0 && gap(later, earlier) < 0) {
@@ -127,8 +128,9 @@ function* rivalsIn(sites: readonly (readonly Span[])[]): Generator<readonly [Spa
 }
 
 /** Nothing is named if the node followed the resource up to its end, or if the end was shown before the other start. */
-function unprovenEnd({ resource, host, believed, ended }: Span, later: Span): Warning[] {
-  if (ended && (believed.until.time === ended.time || ended.wall <= later.called.wall)) return []
+function unprovenEnd({ resource, host, believed, ended }: Span, later: Span, clocks: Clocks): Warning[] {
+  const isBefore = (end: Instant): boolean => end.wall <= later.called.wall && clocks.after(later.called)(end) <= 0
+  if (ended && (believed.until.time === ended.time || isBefore(ended))) return []
   const text = `no trace shows a stop or a fencing of ${resource} on ${host} before it began on ${later.host}`
   const note = `whether ${resource} had ended on ${host} before it began on ${later.host}: no trace shows a stop or a fencing`
   return [{ kind: 'unknownRole', resource, text, note }]
