@@ -165,6 +165,7 @@ const seen = listOf(
     saveFailed: object({ kind: text }),
     unsaved: object({ kind: text }),
     planError: object({ kind: text, error: text }),
+    error: object({ kind: text, error: text }),
     send: object({ kind: text, message: text, to: listOf(node), 'dropped?': listOf(node) }),
     spawn: object({
       kind: text,

@@ -13,6 +13,7 @@ export type Observation =
   | Exit
   | Survivors
   | PlanError
+  | OwnError
   | TicketWrite
   | Deliveries
   | Reread
@@ -146,6 +147,12 @@ export function withDelivery(checksum: number, client: number, node: NodeId, pid
 /** A plan of the event's own step has ended with this error. A replay may lack it, as when the planner ran out of memory. */
 export interface PlanError {
   readonly kind: 'planError'
+  readonly error: string
+}
+
+/** The daemon's own code has thrown an error outside a step, and a report or an answer is missing for it. */
+export interface OwnError {
+  readonly kind: 'error'
   readonly error: string
 }
 

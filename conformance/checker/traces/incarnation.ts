@@ -264,7 +264,7 @@ export function beginIncarnation(
 
 function halted({ error = '', fatal }: Stop): ReplayFailure {
   const [input, why] = [JSON.stringify(fatal ?? null), JSON.stringify(error)].map(text => text.slice(0, 400))
-  return { ok: false, path: ['input'], why: `the node halted with ${why}, at the input ${input}` }
+  return { ok: false, path: ['input'], why: `the node halted with ${why}${fatal ? `, at the input ${input}` : ''}` }
 }
 
 /** A machine without durable fields may come and go between starts, as `Watchdog` does. */

@@ -49,7 +49,7 @@ type End = Judgement | 'again' | { readonly doubtAt: number }
 
 /** So many unmatched receipts from recorded nodes cannot all have been in flight. */
 const maxUnmatched = 20
-const damaged = 'a file is damaged or not a trace'
+const damaged = 'a file is missing, damaged or not a trace'
 
 /** One pass through the merged events. Those before the window are replayed for their state, and reject nothing. */
 export class Pass {

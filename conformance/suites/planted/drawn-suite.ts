@@ -19,12 +19,19 @@ interface Play {
   readonly isRejected: boolean
 }
 
+interface Site {
+  readonly mutation: Mutation
+  readonly scenes: readonly WorkloadName[]
+}
+
 const suite = 'planted-drawn'
 const scenes: readonly WorkloadName[] = ['restart', 'ring', 'resources', 'fencing', 'ticket']
 /** Timers fire, leases are renewed, and a start that has outlived its timeout ends. */
 const afterMs = 4500
 /** A workload that has timed out continues until the longest deadline of its configuration has passed, which is that of a fencing. */
 const stalledMs = 120_000
+/** A play mostly waits, so this many run at once. */
+const stages = 3
 
 /**
  * Measures how many faults of the runtime its traces show. It draws MUSTER_ROUNDS mutants from the code that the workloads execute, and
@@ -37,7 +44,7 @@ export async function drawnFaults(): Promise<SuiteResult> {
   const told: string[] = []
   const tell = (line: string): void => void (told.push(line) && MUSTER_VERBOSE && process.stderr.write(`${line}\n`))
   const controls = new Map<WorkloadName, Play>()
-  const sites = new Map<string, { readonly mutation: Mutation; readonly scenes: WorkloadName[] }>()
+  const sites = new Map<string, Site>()
   const failures: { name: string; lines: string[] }[] = []
   for (const scene of scenes) {
     const dumps = path.join(folder, `${scene}.coverage`)
@@ -57,18 +64,22 @@ export async function drawnFaults(): Promise<SuiteResult> {
   }
   const [r, pool] = [random(Number(MUSTER_SEED)), [...sites.keys()].sort()]
   const counts = { drawn: 0, harmful: 0, rejected: 0, harmlessRejected: 0 }
-  for (; failures.length === 0 && counts.drawn < Number(MUSTER_ROUNDS); counts.drawn++) {
-    const site = sites.get(pool.splice(r.between(0, pool.length - 1), 1)[0] as string)
-    if (!site) break
-    const scene = r.pick(site.scenes)
-    const found = await play(scene, path.join(folder, `${counts.drawn}`), site.mutation)
-    const harm = differences(controls.get(scene) as Play, found)
-    counts.harmful += Math.sign(harm.length)
-    if (found.isRejected) counts[harm.length > 0 ? 'rejected' : 'harmlessRejected']++
-    tell(
-      `${mutationText(site.mutation)}, in ${scene}: ${harm.length > 0 ? `harm (${harm[0]?.slice(0, 100)})` : 'no harm'}; ${found.verdict}`,
-    )
+  const draws = Array.from({ length: failures.length > 0 ? 0 : Math.min(pool.length, Number(MUSTER_ROUNDS)) }, () => {
+    const { mutation, scenes } = sites.get(pool.splice(r.between(0, pool.length - 1), 1)[0] as string) as Site
+    return { mutation, scene: r.pick(scenes) }
+  }).values()
+  async function playDraws(): Promise<void> {
+    for (const { mutation, scene } of draws) {
+      const found = await play(scene, path.join(folder, `${counts.drawn++}`), mutation)
+      const harm = differences(controls.get(scene) as Play, found)
+      counts.harmful += Math.sign(harm.length)
+      if (found.isRejected) counts[harm.length > 0 ? 'rejected' : 'harmlessRejected']++
+      tell(
+        `${mutationText(mutation)}, in ${scene}: ${harm.length > 0 ? `harm (${harm[0]?.slice(0, 100)})` : 'no harm'}; ${found.verdict}`,
+      )
+    }
   }
+  await Promise.all(Array.from({ length: stages }, playDraws))
   const { drawn, harmful, rejected, harmlessRejected } = counts
   tell(
     `seed ${MUSTER_SEED} draws ${drawn} of ${sites.size} mutants: ${rejected} of the ${harmful} harmful ones are rejected, and ${harmlessRejected} others`,

@@ -205,4 +205,19 @@ const translations: Faults = {
   },
 }
 
-export const faults: Faults = { ...timers, ...storage, ...transports, ...agents, ...translations }
+const errors: Faults = {
+  uncaught_error: {
+    file: 'daemon/daemon.ts',
+    edits: { "phase = 'running'\n": '$&; setTimeout(() => ({}).missing(), 300)\n' },
+    workload: 'ring',
+    shows: { why: /the node halted with ".*missing is not a function"$/ },
+  },
+  error_in_a_report: {
+    file: 'node/services.ts',
+    edits: { 'memberLog(peers.nameOf, daemon.log)': 'memberLog(undefined as never, daemon.log)' },
+    workload: 'resources',
+    shows: { rule: 'noError', why: /TypeError/ },
+  },
+}
+
+export const faults: Faults = { ...timers, ...storage, ...transports, ...agents, ...translations, ...errors }

@@ -5,6 +5,7 @@ import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import { libcFunction } from '../../os/libc.ts'
 import { Untrusted } from '../../os/trust.ts'
+import type { Daemon as Running } from '../../runtime/daemon/daemon.ts'
 import type { Log, Severity } from '../../runtime/host/log.ts'
 
 const socket = process.env.NOTIFY_SOCKET
@@ -81,7 +82,8 @@ export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<num
 const exitMs = 500
 
 /** As `untilEnded`. No timer, planning thread or write to a hung disk then keeps the process alive. */
-export async function untilExit(daemon: Daemon, log: Log): Promise<number> {
+export async function untilExit(daemon: Daemon & Pick<Running, 'halt'>, log: Log): Promise<number> {
+  process.once('uncaughtException', daemon.halt)
   const code = await untilEnded(daemon, log)
   // `process.exit` waits for the thread pool.
   setTimeout(() => (libcFunction('void _exit(int)') ?? process.exit)(code), exitMs).unref()

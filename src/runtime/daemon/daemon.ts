@@ -12,13 +12,15 @@ import { witnessedClients } from './client-witness.ts'
 import { watchClock } from './clock-steps.ts'
 import { diskReports } from './disk-reports.ts'
 import { type RecorderOptions, recorders } from './recorders.ts'
-import { tryToReport } from './reporting.ts'
+import { logError, tryToReport } from './reporting.ts'
 import { type HostOptions, openHost, type ServedHost } from './served-host.ts'
 import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
 /** How long a daemon waits for its services to close. After an orderly stop, they may have files to write to a slow disk. */
 const closingMs = { orderly: 4 * hungDiskMs, hurried: 2000 } as const
+
+const failedRequest = { error: 'an error in Muster has ended this request: see the log of the node' } as const
 
 export type { Log, ServedHost }
 /** 'halted' after a run-time error or a stall of the controller; 'killed' by a member of the ring. */
@@ -45,6 +47,8 @@ export interface Daemon {
   readonly reload: () => Promise<string | undefined>
   /** Shuts the services down, closes everything, and resolves `ended`. */
   readonly stop: () => void
+  /** Halts for an error that no code has caught. The traces end with it, and so do not look like those of a power loss. */
+  readonly halt: (why: Error) => void
   readonly ended: Promise<Exit>
 }
 
@@ -73,8 +77,12 @@ export async function startDaemon(
   unanswered: (request: Request) => Failure,
   assemble: (daemon: Assembly) => Promise<void>,
 ): Promise<Daemon> {
-  const { folder, log, system = realSystem } = options
+  const { folder, system = realSystem } = options
   const traces = recorders(options, system)
+  const log: Log = (event, text, ...rest) => {
+    if (event === 'internal') for (const one of traces.witnesses) one.failed(text)
+    options.log(event, text, ...rest)
+  }
   const disks = diskReports(system.clock, log)
   let services: readonly Service[] = [traces, disks]
   const [hosts, unstarted] = [new Set<ServedHost>(), new Set<ServedHost>()]
@@ -94,6 +102,11 @@ export async function startDaemon(
     stop: () => {
       if (stops++ === 0) leave()
       else for (const one of [hurried, urged]) one.resolve()
+    },
+    halt: why => {
+      if (phase === 'over') throw why
+      for (const one of hosts) one.halt(why)
+      if (![...hosts].some(one => one.halted() === why)) onHalt(why)
     },
     ended: ended.promise,
   }
@@ -120,7 +133,18 @@ export async function startDaemon(
     const handler = handlers[request.do]
     if (!handler) return unanswered(request)
     const answered = tryToReport(log, () => ({ json: handler(request as never, client) }))
-    return answered ? answered.json : { error: 'an error in Muster has ended this request: see the log of the node' }
+    if (!(answered?.json instanceof Promise)) return answered ? answered.json : failedRequest
+    return answered.json.catch((error: unknown) => {
+      if (!(error instanceof TypeError || error instanceof ReferenceError)) throw error
+      logError(log, error)
+      return failedRequest
+    })
+  }
+
+  function onHalt(why: Error, name?: string): void {
+    const text = why instanceof Breach || why instanceof PortError ? why.message : why.stack?.replace(/\n +/g, ' ')
+    log('halted', `${name === undefined ? '' : `${name}: `}halted: ${text}`, 'error')
+    void finish('halted')
   }
 
   function serve(more: readonly Service[]): void {
@@ -142,11 +166,6 @@ export async function startDaemon(
       serve(more)
     }
     const { close, ...recorder } = traces.open(given.name, given.trace ?? options.trace)
-    const onHalt = (why: Error): void => {
-      const text = why instanceof Breach || why instanceof PortError ? why.message : why.stack?.replace(/\n +/g, ' ')
-      log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${text}`, 'error')
-      void finish('halted')
-    }
     const made: ServedHost = {
       ...openHost(node, given, {
         ...options,
@@ -156,7 +175,7 @@ export async function startDaemon(
         disks,
         serve: serveOwn,
         beforeInput: clockWatch.check,
-        onHalt,
+        onHalt: why => onHalt(why, given.name),
       }),
       remove: async () => {
         made.freeze()

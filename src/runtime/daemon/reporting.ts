@@ -12,16 +12,21 @@ export function tryToReport<T>(log: Log, report: () => T): T | undefined {
   try {
     return report()
   } catch (error) {
-    const known = logged.get(log) ?? new Set()
-    const text = String((error as Error).stack ?? error)
-      .split('\n', 2)
-      .join('')
-      .replace(/ +/g, ' ')
-    if (known.size >= maxErrors || known.has(text)) return undefined
-    logged.set(log, known.add(text))
-    log('internal', `a log line, an alert or an answer is missing because of an error in Muster: ${text}`, 'error')
+    logError(log, error)
     return undefined
   }
+}
+
+/** A daemon's traces record each line of the event `internal`. */
+export function logError(log: Log, error: unknown): void {
+  const known = logged.get(log) ?? new Set()
+  const text = String((error as Error).stack ?? error)
+    .split('\n', 2)
+    .join('')
+    .replace(/ +/g, ' ')
+  if (known.size >= maxErrors || known.has(text)) return
+  logged.set(log, known.add(text))
+  log('internal', `a log line, an alert or an answer is missing because of an error in Muster: ${text}`, 'error')
 }
 
 /** For a service whose handlers give the machines no input, and carry out none of their decisions. */

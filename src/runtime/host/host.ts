@@ -58,6 +58,8 @@ export interface Host {
   readonly freeze: () => void
   /** Stops taking steps. With `orderly`, the trace records a clean stop. */
   readonly stop: (orderly: boolean) => void
+  /** Halts the node for an error outside its steps. */
+  readonly halt: (why: Error) => void
   /** The error that halted the node, such as a runtime error in the spec or a disk failure. */
   readonly halted: () => Error | undefined
 }
@@ -242,7 +244,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     if (!running) return
     halted = why
     end()
-    if (fatal && !(why instanceof PortError)) trace?.halt(why.message, fatal)
+    if (!(why instanceof PortError)) trace?.halt(why.message, fatal)
     options.onHalt(why)
   }
 
@@ -251,6 +253,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     configured: () => configured,
     state: () => state,
     stepTime: () => readAt ?? ports.now(),
+    halt: why => halt(why),
     halted: () => halted,
     left: (machine, timer) => {
       const due = state[machine]?.armed.has(timer) ? timers.get(`${machine} ${key(timer)}`)?.due : undefined

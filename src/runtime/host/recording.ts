@@ -19,8 +19,8 @@ export interface Recording {
   /** The host's timers have ended. Its stop gets this time, although it is recorded after the last save. */
   readonly freeze: () => void
   readonly stop: () => void
-  /** Ends the trace with an error, and the input that has caused it. It does not throw. */
-  readonly halt: (error: string, fatal: OutsideInput) => void
+  /** Ends the trace with an error, and the input that has caused it, if one has. It does not throw. */
+  readonly halt: (error: string, fatal?: OutsideInput) => void
 }
 
 /** The host as it is before the event that is being recorded. */
@@ -119,7 +119,7 @@ export function recordingOf(
     stop: () => stop(() => ({ kind: 'stop' })),
     halt: (error, fatal) => {
       try {
-        if (index > 0) stop(() => ({ kind: 'stop', error, fatal: encodeInput(stack, masked(fatal)) }))
+        if (index > 0) stop(() => ({ kind: 'stop', error, ...(fatal && { fatal: encodeInput(stack, masked(fatal)) }) }))
       } catch {
         // The error that halts the node is the one to report.
       }

@@ -180,6 +180,10 @@ export class Witness {
     this.#seen.push({ kind: 'closed', peer })
   }
 
+  failed(error: string): void {
+    this.#seen.push({ kind: 'error', error: error.slice(0, longestError) })
+  }
+
   /** To be called after a step has been computed, and before it is recorded. */
   planFailed(error: string): void {
     this.#planError = { kind: 'planError', error: error.slice(0, longestError) }

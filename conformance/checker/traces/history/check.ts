@@ -95,7 +95,7 @@ function notesOn({ model: { name, world } }: Subject, { notes, repeated: [copy] 
   const all = [...notes]
   if (copy && world.duplicating === 0)
     all.push(`the network: the message of ${locationOf(copy)} is duplicated, which ${name} does not allow`)
-  if (world.clocks) all.push('the timing of timers and messages')
+  if (world.clocks) all.push("whether messages and timers kept to the model's delays")
   return all
 }
 

@@ -128,6 +128,7 @@ const broken: [Fault['rule'], string, Step[]][] = [
   ['agentTimeout', 'did not time out', [...started, { time: 3000 }, exits(0, 4000), ends(done, 0, 4000)]],
   ['agentTimeout', 'still runs', [...started, { time: 70_000 }]],
   ['planned', 'failed with "out of memory"', [{ seen: [{ kind: 'planError', error: 'out of memory' }] }]],
+  ['noError', 'x is not a function', [{ seen: [{ kind: 'error', error: 'x is not a function' }] }]],
 ]
 
 test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {

@@ -73,6 +73,12 @@ export function runtimeChecker(
   }
 }
 
+const errorRule: RuleChecker = {
+  saw: one =>
+    one.kind === 'error' ? { rule: 'noError', why: `the node has logged ${JSON.stringify(one.error)}` } : undefined,
+  took: () => undefined,
+}
+
 const firstOf = (one: Fault | undefined, other: Fault | undefined): Fault | undefined => one ?? other
 
 function checkersOf(
@@ -87,6 +93,7 @@ function checkersOf(
   const isDaemon = header.model === undefined
   const hasReadings = (header.observes ?? 0) >= 3
   const ofHost = [
+    errorRule,
     outputRules(stack, header, now, tally),
     timerRules(stack, true, now, tally),
     ...(has('Votequorum') ? [settingRules(header, configOf(node, 'Votequorum') as VotequorumConfig)] : []),

@@ -32,6 +32,7 @@ export const rules = {
     'A signal follows from its reading: the time, the records of the last daemon, the fencing levels and host lists, an exit code or a grant.',
   changeTold:
     'The machines are told when a disk fails, fills up or is slow, when the clock is stepped, and when a connection closes.',
+  noError: "The daemon's own code throws no error, even where the node can continue.",
   inTime: 'A goal is met within the deadline that the spec states for it, apart from pauses of the process.',
 } as const
 
