@@ -51,6 +51,9 @@ export class Causality {
   /** How many receipts in a row each node has taken without a recorded send, from a sender that was running. */
   readonly #misses = new Map<NodeId, number>()
 
+  /** The ended stretches before which nothing is missing. A gap counts however long ago it was, since a receiver's clock may stand still. */
+  readonly #wholeToTheEnd = new WeakSet<Stretch>()
+
   constructor(options: CausalityOptions) {
     this.#options = options
   }
@@ -90,7 +93,9 @@ export class Causality {
     for (const link of this.#links.get(stretch.header.node)?.values() ?? []) link.senderBegins()
   }
 
-  ends({ header, time, offset }: Stretch): void {
+  ends(stretch: Stretch): void {
+    const { header, time, offset } = stretch
+    if (this.#hasWholePast(stretch)) this.#wholeToTheEnd.add(stretch)
     this.#connections.forget(header.node)
     for (const links of this.#links.values()) links.get(header.node)?.receiverEnds(time + offset)
   }
@@ -181,7 +186,7 @@ export class Causality {
     const { previous, hasLostPast } = stretch
     // A floating member may have run on a host whose store is missing.
     if (hasLostPast || !isNextStart(stretch) || isFloating(stretch)) return false
-    return !previous || (previous.life?.stopped() === true && !this.#options.mixed)
+    return !previous || (previous.life?.stopped() === true && this.#wholeToTheEnd.has(previous) && !this.#options.mixed)
   }
 
   #noteProgress(node: NodeId, time: number): void {

@@ -33,3 +33,13 @@ test('a connection is not judged once a receipt has been replayed before its sen
   for (const hash of [2, 3]) send('Data', hash)
   expect([1, 4].map(hash => connections.receive(1, 2, hash))).toEqual([true, true])
 })
+
+test('what a satellite sends before it has received the Hello belongs to the earlier connection', () => {
+  const connections = new Connections()
+  const reply = hash => connections.send(2, 1, stack('Parent'), { kind: 'Data' }, hash)
+  connections.send(1, 2, stack('Satellite'), { kind: 'Hello' }, 0)
+  for (const hash of [1, 2]) reply(hash)
+  connections.receive(1, 2, 0)
+  for (const hash of [1, 3, 4, 5]) reply(hash)
+  expect([1, 3, 5].map(hash => connections.receive(2, 1, hash))).toEqual([true, true, false])
+})

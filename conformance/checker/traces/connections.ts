@@ -13,6 +13,8 @@ interface Flow {
   isWhole: boolean
   /** The hashes of the messages that have arrived without a known send. */
   readonly early: Set<number>
+  /** The hash of the `Hello` that a satellite has yet to receive. What it sends until then is for an earlier connection. */
+  awaits?: number | undefined
 }
 
 /** The check of a flow ends when its receiver has fallen this far behind, which bounds the memory. */
@@ -27,13 +29,18 @@ export class Connections {
   /** `receiver` is the stack of the node `to`, if the same release records it now. */
   send(from: NodeId, to: NodeId, receiver: Stack | undefined, message: Named, hash: number): void {
     if (receiver && message.kind === 'Hello' && hasMachine(receiver, 'Satellite')) {
-      for (const key of [keyOf(from, to), keyOf(to, from)])
-        this.#flows.set(key, { sent: [], isWhole: false, early: new Set() })
+      this.#flows.set(keyOf(from, to), { sent: [], isWhole: false, early: new Set() })
+      this.#flows.set(keyOf(to, from), { sent: [], isWhole: false, early: new Set(), awaits: hash })
       return
     }
     const flow = this.#flows.size > 0 ? this.#flows.get(keyOf(from, to)) : undefined
     // A node drops the messages that it does not know.
-    if (!flow || !receiver?.machines.some(one => one.receives.some(known => known.name === message.kind))) return
+    if (
+      !flow ||
+      flow.awaits !== undefined ||
+      !receiver?.machines.some(one => one.receives.some(known => known.name === message.kind))
+    )
+      return
     // A receipt that was replayed before its send shows that the two traces are not in step.
     if (flow.early.has(hash) || flow.sent.push(hash) > mostInFlight) this.#flows.delete(keyOf(from, to))
   }
@@ -42,6 +49,8 @@ export class Connections {
   receive(from: NodeId, to: NodeId, hash: number): boolean {
     const flow = this.#flows.size > 0 ? this.#flows.get(keyOf(from, to)) : undefined
     if (!flow) return true
+    const back = this.#flows.get(keyOf(to, from))
+    if (back?.awaits === hash) back.awaits = undefined
     const at = flow.sent.indexOf(hash)
     if (flow.isWhole && at !== 0) {
       this.#flows.delete(keyOf(from, to))

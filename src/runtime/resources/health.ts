@@ -102,19 +102,20 @@ export function problemsOf(node: Node, state: NodeState, status: ShownStatus, lo
 function membershipTexts(
   node: Node,
   state: NodeState,
-  { phase, waits }: ControllerState,
+  { phase, waits, ring }: ControllerState,
   { waitsFor, nodes }: ShownStatus,
 ): readonly string[] {
   const explained = [...versionNotes(node, state), ...wantedCibNotes(node, state)]
   if (explained.length > 0) return explained
-  if ((machineState(node, state, 'Evs')?.phase ?? 'Operational') !== 'Operational')
-    return [`A new ring is forming, so ${outdated}`]
+  const evs = machineState(node, state, 'Evs')
+  if (evs && evs.phase !== 'Operational') return [`A new ring is forming, so ${outdated}`]
   if (waitsFor.length > 0)
     return [
       `Nothing is recovered, and ${outdated}, until these members of the ring take part or leave: ${abridgedList(waitsFor)}. ` +
         'Such a node is starting, runs corosync, or runs Muster without --cib',
     ]
   if (phase === 'Waiting') return [`The members are exchanging their status, so ${outdated}`]
+  if (evs && evs.ring.seq !== ring.seq) return [`The controller has not learnt of the new ring yet, so ${outdated}`]
   if (waits) return ['The cluster has just started, and starts nothing while it waits for its other nodes']
   return listed(
     'Not reported their resources yet',

@@ -58,6 +58,16 @@ test.each([
   ['disk', trio, [fault(20_000, 'disk-full', 'a2', 40_000)], 50_000],
   ['membership', trio, [fault(20_000, 'power-off', 'a2', 40_000)], 25_000],
   [
+    'membership',
+    trio,
+    [
+      fault(20_000, 'plan-hangs', 'a1', 40_000),
+      fault(21_000, 'conditional-edit', 'a2', 0),
+      fault(22_000, 'kill', 'a2', 40_000),
+    ],
+    30_000,
+  ],
+  [
     'authority',
     withDevice,
     [fault(15_000, 'power-off', 'a2', 120_000), fault(40_000, 'power-off', 'a1', 1000)],

@@ -85,6 +85,7 @@ test.each<[string, Step[]]>([
   ['a timer that a pause delays', [arms, { time: 9000, seen: [pause], input: fires }]],
   ['a save before a send', [{ ...changes, ...sends }, { seen: [save, send(2)] }]],
   ['a save to the reserve', [changes, { seen: [{ ...save, calls: ['write', 'overwrite', 'sync'] }] }]],
+  ['a save of what is on disk', [changes, { seen: [save] }, { seen: [{ ...save, calls: [] }] }]],
   ['the exit code of an agent', [...started, exits(7), ends(done, 7)]],
   ['an agent that is slow to die', [...started, { time: 4000 }, exits(null, 5000), ends(timedOut, 1, 5000)]],
   ['an exit that a pause delays', [...started, { time: 4000, seen: [pause] }, exits(0, 4000), ends(done, 0, 4000)]],

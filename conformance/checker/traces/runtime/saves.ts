@@ -27,6 +27,7 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isF
   /** The state after the latest step. Without it, observations belong to a step before the trace. */
   let state: NodeState | undefined
   let [version, savedVersion] = [-1, -1]
+  let onDisk: NodeState | undefined
   let running: { readonly version: number; readonly state: NodeState } | undefined
   let [isFailing, isProbeFailing, isUnknown, isMarked] = [false, false, false, false]
 
@@ -41,7 +42,10 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isF
     if (one.kind !== 'save' || !ended) return undefined
     savedVersion = ended.version
     tally.saves++
-    return faultOf(one, stack, ended.state)
+    // On a full disk, the reserve is not overwritten with what it has already.
+    const isNeedless = one.calls.length === 0 && onDisk !== undefined && sameDurable(onDisk, ended.state)
+    onDisk = ended.state
+    return isNeedless ? undefined : faultOf(one, stack, ended.state)
   }
 
   function outstanding(): Fault | undefined {
@@ -71,6 +75,7 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isF
     isUnknown = isMarked && (isUnknown || !state)
     isMarked = false
     const fault = outstanding() ?? (input.kind === 'signal' ? answered(input.signal) : undefined)
+    if (input.kind === 'start') onDisk = before
     state = step.state
     if (!sameDurable(before, state)) {
       version = index
