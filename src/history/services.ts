@@ -3,6 +3,7 @@ import { isMissed } from './coverage.ts'
 import type { Entry, Key, Period, Resource, Role } from './entries.ts'
 import type { History } from './history.ts'
 import { overlapping, union, within, without } from './periods.ts'
+import { decisionBehind } from './plans.ts'
 
 /** A period in which an instance had one role on one node. */
 export interface Stay extends Period {
@@ -76,7 +77,11 @@ function staysOf(history: History, changes: readonly Entry<'role'>[]): Stay[] {
         : one.at + history.slackAt(node, one.at),
     }))
     const stalls = history.all('stall', node).map(one => ({ from: one.at, until: one.until }))
-    const doubts = union([...absences, ...restarts, ...stalls].filter(one => one.until > one.from))
+    // Without the node's trace, only the ring shows an action, and it may deliver the result long after the agent began.
+    const isReported = next?.cause === 'action' && !history.isTraced(node, next.at)
+    const decided = isReported ? decisionBehind(history, node, [next.resource], next.at) : undefined
+    const unseen = decided ? [{ from: decided.at, until: whole.until }] : []
+    const doubts = union([...absences, ...restarts, ...stalls, ...unseen].filter(one => one.until > one.from))
     const silences = overlapping(doubts, known).map(one => ({
       from: Math.max(at, one.from),
       until: Math.min(known.until, one.until),
