@@ -85,7 +85,7 @@ describe('muster evidence', () => {
     const fateOf = place => ledger().draws.Tank.mutants.find(one => new RegExp(place).test(one.name))
     expect(fateOf('^negate.*:3:')).toMatchObject({ fate: 'killed', by: 'Fills: fits' })
     expect(fateOf('^drop-assign.*:9:').fate).toBe('survived')
-    expect(fateOf('^boundary.*:3:').fate).toBe('looks equivalent')
+    expect(fateOf('^boundary.*:3:').fate).toBe('not reached')
     expect(fateOf('^drop-emit.*:10:').fate).toBe('not reached')
     expect(mutation).toMatchObject({ of: ledger().draws.Tank.mutants.length, current: true })
     edit('machine', '// A comment.\nmachine')
@@ -193,4 +193,20 @@ test('a scenario that violates an invariant passes, but does not count as one wi
     `scenario "${model}" on ${model} {\n  run Fill(amount: 3) at 1\n  expect 1.level == 3\n}\n`
   const [row] = await project({ 'spec/tank.mu': `${tank}${low}${scenario('Fills')}${scenario('Low')}` }).rows()
   expect(row.checks.scenarios).toBe(1)
+})
+
+test('mutate --weak lists the mutants that never have another value', async () => {
+  const { run, edit } = project()
+  edit('if level > 9 {', 'when amount > 0 and level > 0 else "it is dry"\n fills := fills\n if level > 9 {')
+  const { weak, mutants } = JSON.parse((await run('mutate', 'Tank', '--weak', '--json')).stdout)
+  const blind = weak.filter(one => one.reach !== 'under a property').map(one => `${one.operator} ${one.from}`)
+  expect(mutants).toEqual([])
+  expect(blind).toEqual([
+    'drop-guard when amount > 0 and level > 0 else "it is dry"',
+    ...['drop-operand amount > 0', 'boundary >', 'off-by-one 0', 'and-or and'],
+    ...['drop-operand level > 0', 'boundary >', 'off-by-one 0'],
+    ...['drop-assign fills := fills', 'boundary >', 'off-by-one 9', 'drop-emit emit Spilt'],
+    ...['boundary >', 'boundary <', 'off-by-one 0'],
+  ])
+  expect((await run('mutate', 'Tank', '--weak')).stdout).toMatch(/^weak mutation .*never another value.*drop-emit/s)
 })

@@ -2,16 +2,9 @@ import { randomInt } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
-import { type Allowance, type Check, scenariosOf, searchOf, walksIn, walksOf } from '../evidence/checks.ts'
+import type { Allowance, Check } from '../evidence/checks.ts'
 import { laxityOf, misfitIn, whyUnfounded } from '../evidence/claims.ts'
-import {
-  type Draw,
-  type DrawnMutant,
-  type Ledger,
-  readLedger,
-  updateLedger,
-  warnsOfInvariants,
-} from '../evidence/ledger.ts'
+import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
 import { type Row, rowOf } from '../evidence/rows.ts'
@@ -20,12 +13,11 @@ import { deferredFor } from '../evidence/selection.ts'
 import { type Subject, subjectsNamed, subjectsOf } from '../evidence/subjects.ts'
 import { announce } from '../explore-runner/plan.ts'
 import { statsOf } from '../formats/input/files.ts'
-import { isLibrary } from '../lang/library.ts'
 import type { TProgram } from '../lang/typed.ts'
 import { changeText } from '../report/mutation.ts'
-import { loadSpecs, modelsOf, type Source, specFolder } from '../spec-loader/load.ts'
+import { loadSpecs, modelsOf, specFolder } from '../spec-loader/load.ts'
 import { printProblems } from '../spec-loader/problems.ts'
-import { maxDefaultStates, modelsWithoutExpect, timedRuns } from './check/selection.ts'
+import { checksOf, isLeftOut, statesFor, withCitedRequired } from './check/ledger-checks.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 
@@ -65,7 +57,7 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   const misfit = misfitOf(ledger, program)
   if (misfit !== undefined) return refuse(`${file}: ${misfit}`)
 
-  const baseline = new Baseline(program, sources, options.cache)
+  const baseline = new Baseline(program, sources, { cache: options.cache, weak: options.mutants !== undefined })
   const checks = checksOf(program, sources, ledger).filter(
     check => names.length === 0 || subjects.some(one => one.isCheckedBy(check)),
   )
@@ -141,19 +133,6 @@ function misfitOf(
   return Object.values(guarantees).flatMap(one => misfitIn(one, program) ?? [])[0]
 }
 
-/** The models that `muster test` would search or simulate, the walks of the ledger, and all scenarios. */
-function checksOf(program: TProgram, sources: readonly Source[], ledger: Ledger): Check[] {
-  const models = [...modelsOf(program).values()].filter(one => !isLibrary(one))
-  const plain = modelsWithoutExpect(sources, models)
-  const ofModels = models.flatMap(model => {
-    const walks = walksIn(ledger, model)
-    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && walks.length === 0)
-    if (model.world.running) return isMeant && walks.length === 0 ? [walksOf(model, timedRuns)] : walks
-    return isMeant ? [searchOf(model), ...walks] : walks
-  })
-  return [...scenariosOf(program, warnsOfInvariants(ledger)), ...ofModels]
-}
-
 /** Runs the checks that the ledger does not defer. With a budget, it runs those too, and then chooses again. */
 function measured(
   checks: readonly Check[],
@@ -161,15 +140,11 @@ function measured(
   ledger: Ledger,
   budget: number | undefined,
 ): { readonly observed: readonly Observed[]; readonly deferred: readonly string[]; readonly failed: number } {
-  const isLeftOut = ({ kind, name, model }: Check): boolean =>
-    kind === 'search' &&
-    !ledger.required.includes(name) &&
-    ((model.expect.distinct ?? 0) > maxDefaultStates || (budget === undefined && ledger.deferred.includes(name)))
-  const due = checks.filter(one => !isLeftOut(one))
+  const due = checks.filter(one => !isLeftOut(one, budget === undefined ? ledger : { ...ledger, deferred: [] }))
   const models = due.filter(one => one.kind !== 'scenario').map(one => one.model)
   const progress = announce(models, due.length - models.length)
   const allowanceOf = ({ kind, name, model }: Check): Allowance => ({
-    states: 2 * Math.max(maxDefaultStates, model.expect.distinct ?? 0),
+    states: statesFor(model),
     ...(budget && kind === 'search' && !ledger.required.includes(name) && { cpuSeconds: budget * largestShare }),
   })
   const fails = ({ seen }: Observed): boolean => seen.unmet.length > 0 && seen.limit !== 'time'
@@ -183,12 +158,6 @@ function measured(
   const deferred = budget === undefined ? [] : deferredFor(budget, all, ledger.required).filter(one => !fails(one))
   const observed = all.filter(one => !deferred.includes(one))
   return { observed, deferred: deferred.map(one => one.check.name), failed: failed.length }
-}
-
-/** A budget never leaves out a search on which a claim rests. */
-function withCitedRequired(ledger: Ledger): Ledger {
-  const cited = Object.values(ledger.guarantees ?? {}).flatMap(({ claims = [] }) => claims.map(one => one.search))
-  return { ...ledger, required: [...ledger.required, ...cited] }
 }
 
 /** One entry for each claim of a subject, which is `undefined` if it is founded, and one for each objection of `--strict`. */

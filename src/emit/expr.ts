@@ -11,6 +11,7 @@ import { type Doc, group, indent, join, line, record } from './layout.ts'
 import { property, quoted } from './names.ts'
 import { emitBinary, emitBuiltin } from './operators.ts'
 import { bindingsOf, isFlat, literal, simpleSubject, testsOf } from './patterns.ts'
+import { probeLibrary } from './probes.ts'
 import { typeText } from './types.ts'
 
 /** The literal `'line:column'`, which is passed to operations that can raise a runtime error. */
@@ -20,9 +21,17 @@ export function position(node: { readonly span: Span }): string {
 
 /** An expression of a machine or a function. */
 export function emitExpr(expr: TExpr, body: Body): Code {
-  const code = emitUncounted(expr, body)
+  const code = withAlternatives(expr, emitUncounted(expr, body), body)
   const [counted] = body.file.probe(expr, code.doc)
   return counted ? { doc: counted, precedence: prec.call } : code
+}
+
+function withAlternatives(expr: TExpr, original: Code, body: Body): Code {
+  const { file } = body
+  return (file.differences?.alternativesOf.get(expr) ?? []).reduce((code, { counter, expr: other }) => {
+    const name = file.useFrom(probeLibrary(file.module.name), '$differs')
+    return calling(name, String(counter), code.doc, ['() => ', file.unprobed(() => emitExpr(other, body).doc)])
+  }, original)
 }
 
 function emitUncounted(expr: TExpr, body: Body): Code {

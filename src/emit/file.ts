@@ -4,6 +4,7 @@ import { sourceNameOf } from '../core/source-names.ts'
 import { callsIn, expressionsOf } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
 import type { Slot, TExpr, TFn, TMachine, TModule, TProgram, TRoutine } from '../lang/typed.ts'
+import type { Differences } from './differences.ts'
 import type { Doc } from './layout.ts'
 import { coreModules, Names, partials, reserved } from './names.ts'
 import { type Probes, probeLibrary } from './probes.ts'
@@ -112,10 +113,12 @@ export class File {
   /** Constant sets of enum cases that are hoisted to the top of the file, by name. */
   readonly sets = new Map<string, Doc>()
 
-  readonly probes: Probes | undefined
+  probes: Probes | undefined
+  differences: Differences | undefined
 
-  constructor(context: Context, module: TModule, probes?: Probes) {
+  constructor(context: Context, module: TModule, probes?: Probes, differences?: Differences) {
     this.probes = probes
+    this.differences = differences
     this.context = context
     this.module = module
     // This is not the cached copy of the context, because the file adds private names later.
@@ -163,6 +166,15 @@ export class File {
     if (counter === undefined) return []
     const name = this.useFrom(probeLibrary(this.module.name), '$probe')
     return [[`${name}(${counter}`, value === undefined ? '' : [', ', value], ')']]
+  }
+
+  /** Emits code that is no part of the original, and so has no probes. */
+  unprobed<T>(emit: () => T): T {
+    const { probes, differences } = this
+    this.probes = this.differences = undefined
+    const made = emit()
+    Object.assign(this, { probes, differences })
+    return made
   }
 
   /** The TypeScript name of a declared type, imported if need be; `undefined` for a type without a name. */

@@ -7,6 +7,7 @@
 import { within } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
 import type { TExpr, TModule, TProgram, TStack } from '../lang/typed.ts'
+import type { Differences } from './differences.ts'
 import { reExports } from './exports.ts'
 import { emitExpr } from './expr.ts'
 import { Body, Context, File } from './file.ts'
@@ -44,9 +45,19 @@ export function generatedModules(program: TProgram, project?: Project): TModule[
 export function emitModule(
   module: TModule,
   program: TProgram,
-  options: { readonly types: boolean; readonly project?: Project | undefined; readonly probes?: Probes },
+  options: {
+    readonly types: boolean
+    readonly project?: Project | undefined
+    readonly probes?: Probes
+    readonly differences?: Differences | undefined
+  },
 ): string {
-  const file = new File(new Context(program, options.types, options.project), module, options.probes)
+  const file = new File(
+    new Context(program, options.types, options.project),
+    module,
+    options.probes,
+    options.differences,
+  )
   const stacks = options.project ? module.stacks : []
   for (const stack of stacks) file.claim(stack, stack.name, `${stack.name}Stack`)
   const alone = module.machines.length === 1

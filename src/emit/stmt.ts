@@ -9,6 +9,7 @@ import { block, type Doc, hard, lines, widthOf } from './layout.ts'
 import { quoted } from './names.ts'
 import { isPrimitive } from './operators.ts'
 import { bindingsOf, isFlat, simpleSubject, testsOf } from './patterns.ts'
+import { probeLibrary } from './probes.ts'
 import { emitValue, rangeChecked, widened } from './stored-value.ts'
 import { typeText } from './types.ts'
 
@@ -20,9 +21,20 @@ export function emitBlock(statements: TBlock, body: Body, of: BodyKind): Doc[] {
   const { file } = body
   const all = statements.flatMap((stmt, i) => [
     ...file.probe(stmt),
-    ...emitStmt(stmt, body, of, statements.slice(i + 1)),
+    ...watchingTarget(stmt, emitStmt(stmt, body, of, statements.slice(i + 1)), body),
   ])
   return [...file.probe(statements), ...all]
+}
+
+/** For weak mutation: notes whether the statement changes what it writes. */
+function watchingTarget(stmt: TStmt, code: Doc[], body: Body): Doc[] {
+  const { file } = body
+  const counter = file.differences?.counterOf.get(stmt)
+  if (counter === undefined) return code
+  const written = stmt.kind === 'assign' ? stmt.target : { field: stmt.kind === 'become' ? 'phase' : 'armed' }
+  const target = 'field' in written ? `${body.part('state')}.${written.field}` : body.local(written.slot)
+  const [before, name] = [body.free('before'), file.useFrom(probeLibrary(file.module.name), '$differs')]
+  return [`const ${before} = ${target}`, ...code, `${name}(${counter}, ${target}, () => ${before})`]
 }
 
 /** Emits a condition. If it has a coverage site, `x.asked` records its value. */

@@ -12,6 +12,12 @@ export interface Observed {
   readonly seen: Observation
 }
 
+interface Measuring {
+  readonly cache?: string | undefined
+  /** Whether to measure weak mutation, which `reachOf` needs. */
+  readonly weak?: boolean
+}
+
 /** Changes with the numbering of the probes, which a cached observation refers to. */
 const probeLayout = 2
 
@@ -24,18 +30,20 @@ export class Baseline {
   readonly code: Instrumented
   readonly sources: readonly Source[]
   readonly #cache: string | undefined
+  readonly #weak: boolean
   readonly #digests = new Map<string, string>()
 
-  constructor(program: TProgram, sources: readonly Source[], cache?: string) {
-    this.code = new Instrumented(program)
+  constructor(program: TProgram, sources: readonly Source[], { cache, weak = false }: Measuring = {}) {
+    this.code = new Instrumented(program, { weak })
+    this.#weak = weak
     this.sources = sources
     this.#cache = cache
     if (cache !== undefined) mkdirSync(cache, { recursive: true })
   }
 
   observed(check: Check, allowance: Allowance): Observed {
-    const serves = ({ limit, cpuSeconds, hits }: Observation): boolean =>
-      hits !== undefined &&
+    const serves = ({ limit, cpuSeconds, hits, differed }: Observation): boolean =>
+      (this.#weak ? differed : hits) !== undefined &&
       (limit === undefined || (limit === 'time' && cpuSeconds > (allowance.cpuSeconds ?? Number.POSITIVE_INFINITY)))
     const name = [{ ...check, model: undefined }, allowance.states]
     return { check, seen: this.remembered([check.module], name, () => observe(check, this.code, allowance), serves) }

@@ -8,7 +8,7 @@ import { whyNotChecked, whyNotRun } from '../explore/model/checker-only.ts'
 import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
 import { type Limits, noLimits, returned, type Verdict } from '../explore/results/report.ts'
-import { defaultSearchOptions, explore } from '../explore/search/search.ts'
+import { defaultSearchOptions, explore, type SearchOptions } from '../explore/search/search.ts'
 import { defaultDepth, simulating } from '../explore/search/simulate.ts'
 import { compileLate } from '../explore-runner/compile-late.ts'
 import { defaultMemoryLimit, memoryGuard } from '../explore-runner/drive.ts'
@@ -53,6 +53,8 @@ interface Result {
 
 export interface Observation extends Result {
   readonly hits: Hits
+  /** Present if weak mutation was measured. */
+  readonly differed?: Hits | undefined
   /** The monitors' assertions that were evaluated. */
   readonly asserted: readonly string[]
   readonly work: number
@@ -133,7 +135,14 @@ export function observe(check: Check, code: Instrumented, allowance: Allowance =
   const bytes = defaultMemoryLimit()
   const enough = (): false | string => cpuSeconds !== undefined && spent() > cpuSeconds && 'time'
   const result = resultOf(check, code, { ...noLimits, states, bytes, full: memoryGuard(bytes), enough })
-  return { ...result, hits: code.hits(), asserted: assertedIn(check.model, code), work: code.work, cpuSeconds: spent() }
+  return {
+    ...result,
+    hits: code.hits(),
+    differed: code.differed(),
+    asserted: assertedIn(check.model, code),
+    work: code.work,
+    cpuSeconds: spent(),
+  }
 }
 
 function assertedIn({ monitors }: TModel, code: Instrumented): string[] {
@@ -162,14 +171,27 @@ function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
   const closed = close(model, program, machineOf)
   const unmet = [...closed.refused, ...(model.world.running ? [...whyNotRun(closed), ...whyNotChecked(closed)] : [])]
   if (unmet.length > 0) return { ...passed, verdict: 'refused', unmet }
-  return check.kind === 'search' ? searched(model, closed, limits, check.wanted) : walked(model, closed, check, limits)
+  return check.kind === 'search'
+    ? // A mutant may read fields that the original does not, so a cache by field would skip steps in which it differs.
+      searched(model, closed, limits, { byField: !code.isWeak }, check.wanted)
+    : walked(model, closed, check, limits)
 }
 
-function searched(model: TModel, closed: ClosedModel, limits: Limits, sought?: readonly string[]): Result {
+function searched(
+  model: TModel,
+  closed: ClosedModel,
+  limits: Limits,
+  options: Pick<SearchOptions, 'byField'>,
+  sought?: readonly string[],
+): Result {
   const { expect } = model
   compileLate(defaultSearchOptions.expand)
   const wanted = sought ?? expect.violated.map(one => one.property)
-  const report = explore(closed, limits, () => {}, wanted, { ...defaultSearchOptions, expected: expect.distinct ?? 0 })
+  const report = explore(closed, limits, () => {}, wanted, {
+    ...defaultSearchOptions,
+    ...options,
+    expected: expect.distinct ?? 0,
+  })
   return {
     verdict: report.verdict,
     violated: report.findings.map(one => one.property),

@@ -2,6 +2,8 @@ import { produce } from 'immer'
 import { match, P } from 'ts-pattern'
 import { external } from '../core/external.ts'
 import type { AnyMachine } from '../core/machine.ts'
+import { compare } from '../core/value.ts'
+import { differencesOf } from '../emit/differences.ts'
 import { Context } from '../emit/file.ts'
 import { type Exports, libraries, link } from '../emit/link.ts'
 import { emitModule } from '../emit/module.ts'
@@ -17,6 +19,13 @@ export type Hits = Readonly<Record<string, string>>
 /** A mutant can make a simulation send messages for ever. This ends it. */
 export class OutOfFuel extends Error {}
 
+interface Compilation {
+  /** The code of the modules that are compiled already. */
+  readonly texts?: Map<string, string>
+  /** Whether to note the mutants that would have computed another value. */
+  readonly weak?: boolean
+}
+
 /** The machines of a program, compiled in memory with probes. */
 export class Instrumented {
   readonly program: TProgram
@@ -25,11 +34,16 @@ export class Instrumented {
   #fuel = Number.POSITIVE_INFINITY
   readonly #texts: Map<string, string>
   readonly #counters = new Map<string, Float64Array>()
+  /** For weak mutation. It is absent unless that is measured. */
+  readonly #differed: Map<string, Uint8Array> | undefined
+  /** A mutant's value is being computed, which no probe counts. */
+  #isAside = false
   readonly #machines = new Map<string, AnyMachine>()
   readonly #load: (module: string) => Exports
 
-  constructor(program: TProgram, texts = new Map<string, string>()) {
+  constructor(program: TProgram, { texts = new Map(), weak = false }: Compilation = {}) {
     this.program = program
+    this.#differed = weak ? new Map() : undefined
     this.#texts = texts
     const imports: Record<string, Exports> = {
       ...libraries,
@@ -40,21 +54,45 @@ export class Instrumented {
     const textOf = (name: string): string | undefined => {
       const module = program.modules.get(name) as TModule
       const probes = probesOf(module)
-      imports[probeLibrary(name)] = { $probe: this.#counting(name, probes.size) }
-      if (!texts.has(name)) texts.set(name, emitModule(module, program, { types: false, probes }))
+      const differences = weak ? differencesOf(module) : undefined
+      const $differs = this.#comparing(name, differences?.all.length ?? 0)
+      imports[probeLibrary(name)] = { $probe: this.#counting(name, probes.size), $differs }
+      if (!texts.has(name)) texts.set(name, emitModule(module, program, { types: false, probes, differences }))
       return texts.get(name)
     }
     this.#load = link({ textOf, libraries: imports })
     provideServices()
   }
 
+  get isWeak(): boolean {
+    return this.#differed !== undefined
+  }
+
   #counting(module: string, size: number): (counter: number, value?: unknown) => unknown {
     const counters = new Float64Array(size)
     this.#counters.set(module, counters)
     return (counter, value) => {
+      if (this.#isAside) return value
       if (++this.work > this.#fuel) throw new OutOfFuel()
       const at = value === false ? counter + 1 : counter
       counters[at] = (counters[at] as number) + 1
+      return value
+    }
+  }
+
+  #comparing(module: string, size: number): (counter: number, value: unknown, other: () => unknown) => unknown {
+    const differed = new Uint8Array(size)
+    this.#differed?.set(module, differed)
+    return (counter, value, other) => {
+      if (differed[counter] !== 0 || this.#isAside) return value
+      this.#isAside = true
+      try {
+        differed[counter] = Number(compare(other(), value) !== 0)
+      } catch {
+        // The mutant would halt here, since it evaluates what the original does not.
+        differed[counter] = 1
+      }
+      this.#isAside = false
       return value
     }
   }
@@ -76,11 +114,11 @@ export class Instrumented {
     for (const module of program.modules.values())
       if ([module, ...module.machines.flatMap(one => one.included)].some(one => files.includes(one.file)))
         texts.delete(module.name)
-    return new Instrumented(program, texts)
+    return new Instrumented(program, { texts })
   }
 
   reset(fuel = Number.POSITIVE_INFINITY): void {
-    for (const counters of this.#counters.values()) counters.fill(0)
+    for (const counters of [...this.#counters.values(), ...(this.#differed?.values() ?? [])]) counters.fill(0)
     this.work = 0
     this.#fuel = fuel
   }
@@ -95,9 +133,18 @@ export class Instrumented {
   }
 
   hits(): Hits {
-    const ran = [...this.#counters].filter(([, counters]) => counters.some(Boolean))
-    return Object.fromEntries(ran.map(([module, counters]) => [module, counters.map(Math.sign).join('')]))
+    return hitsIn(this.#counters)
   }
+
+  /** By the counters of `Differences`. */
+  differed(): Hits | undefined {
+    return this.#differed && hitsIn(this.#differed)
+  }
+}
+
+function hitsIn(all: ReadonlyMap<string, Float64Array | Uint8Array>): Hits {
+  const ran = [...all].filter(([, counters]) => counters.some(Boolean))
+  return Object.fromEntries(ran.map(([module, counters]) => [module, counters.map(Math.sign).join('')]))
 }
 
 export function isHit(hits: Hits, module: string, counters: readonly number[]): boolean {

@@ -1,16 +1,16 @@
 import { Breach } from '../core/machine.ts'
 import { random } from '../core/random.ts'
-import { probesOf } from '../emit/probes.ts'
 import { check as checkFiles, parsedOf } from '../lang/check.ts'
 import { applied, type Mutant, mutantsIn, mutantsOf } from '../lang/mutants.ts'
 import type { FnDecl } from '../lang/tree.ts'
-import type { TMachine, TModule } from '../lang/typed.ts'
+import type { TMachine } from '../lang/typed.ts'
 import type { Outcome } from '../report/mutation.ts'
 import { closure, type Source } from '../spec-loader/load.ts'
 import type { Baseline, Observed } from './baseline.ts'
 import { type Allowance, type Observation, observe, prepare } from './checks.ts'
-import { type Instrumented, isHit, OutOfFuel } from './instrumented.ts'
-import { machinesIn, type Subject } from './subjects.ts'
+import { type Instrumented, OutOfFuel } from './instrumented.ts'
+import { reachOf } from './reach.ts'
+import type { Subject } from './subjects.ts'
 
 /** A mutant may take this many times the states and the work of the original, and a little more for small checks. */
 const growth = { factor: 4, states: 50_000, work: 10_000_000 }
@@ -39,7 +39,7 @@ export function* drawn(all: readonly Mutant[], seed: number): Generator<Mutant> 
 }
 
 /**
- * Tries a mutant on the checks that reach its code, the cheapest first, and scenarios last. Changed counts of states do not kill it.
+ * Tries a mutant on the checks that reach it, the cheapest first, and scenarios last. Changed counts of states do not kill it.
  * Searches and walks get `cpuSeconds` in all.
  */
 export function tried(
@@ -50,7 +50,7 @@ export function tried(
 ): Outcome {
   const isScenario = ({ check }: Observed): boolean => check.kind === 'scenario'
   const reaching = all
-    .filter(reaches(mutant, code))
+    .filter(reachOf(mutant, code.program))
     .sort((a, b) => Number(isScenario(a)) - Number(isScenario(b)) || costOf(a) - costOf(b))
   const homes = new Set(reaching.map(one => one.check.module))
   const roots = sources.filter(one => homes.has(one.module) || one.file === mutant.file)
@@ -78,19 +78,6 @@ function costOf({ check, seen }: Observed): number {
   const [steps = 0, generated = steps] = seen.counts
   // Steered walks reach most code, and usually find a bug early.
   return (seen.work + 10 * generated) / ('steer' in check ? 4 : 1)
-}
-
-function reaches({ file, span }: Mutant, { program }: Instrumented): (one: Observed) => boolean {
-  const hasFile = (one: TMachine): boolean => [one, ...one.included].some(part => part.file === file)
-  const modules = [...program.modules.values()].filter(one => one.file === file || one.machines.some(hasFile))
-  const regionsIn = (module: TModule) => probesOf(module).regions.map(one => ({ ...one, module: module.name }))
-  const [innermost] = modules
-    .flatMap(regionsIn)
-    .filter(one => one.file === file && one.span.start <= span.start && span.end <= one.span.end)
-    .sort((a, b) => a.span.end - a.span.start - (b.span.end - b.span.start))
-  if (innermost) return ({ seen }) => isHit(seen.hits, innermost.module, innermost.counters)
-  // Declarations have no probes.
-  return ({ check }) => machinesIn(check.model).some(hasFile)
 }
 
 function fateIn({ check, seen: before }: Observed, code: Instrumented, cpuSeconds: number): Omit<Outcome, 'mutant'> {

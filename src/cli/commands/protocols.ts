@@ -40,6 +40,8 @@ export const mutate: Verb = new Verb(
   .option('--sample <n>', 'test a random sample of this many mutants', wholeNumber)
   .option('--seed <n>', 'random seed, to reproduce the sample', wholeNumber)
   .option('--max-states <n>', 'use only models that expect at most this many states', wholeNumber)
+  .option('--weak', 'only list the mutants that never have another value, from one run of the checks')
+  .option('--cache <folder>', 'keep results there, and repeat only the checks whose files have changed')
   .option(...spec)
   .option(...json)
   .action(async (machines, options) => setExitCode((await import('../mutate/mutate.ts')).run(machines, options)))

@@ -1,30 +1,35 @@
+import path from 'node:path'
 import { random } from '../../core/random.ts'
-import { Baseline } from '../../evidence/baseline.ts'
-import { scenariosOf, searchOf, walksOf } from '../../evidence/checks.ts'
+import { Baseline, type Observed } from '../../evidence/baseline.ts'
+import { type Check, searchOf, walksOf } from '../../evidence/checks.ts'
+import { type Ledger, readLedger } from '../../evidence/ledger.ts'
 import { mutantsOfSubject, tried } from '../../evidence/mutation.ts'
+import { reachedBy } from '../../evidence/reach.ts'
 import { type Subject, subjectsNamed } from '../../evidence/subjects.ts'
 import { isEnding } from '../../explore-runner/drive.ts'
 import { clearProgress, ink } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { onRanks } from '../../explore-runner/mpi/on-ranks.ts'
 import type { Task } from '../../explore-runner/mpi/task.ts'
-import { isLibrary } from '../../lang/library.ts'
 import { type Mutant, operators } from '../../lang/mutants.ts'
-import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
-import { mutationJson, mutationText, type Outcome } from '../../report/mutation.ts'
-import { loadSources, loadSpecs, modelsOf, type Source } from '../../spec-loader/load.ts'
+import type { TMutant, TProgram } from '../../lang/typed.ts'
+import { mutationJson, mutationText, type Outcome, type Reached, reachText } from '../../report/mutation.ts'
+import { loadSources, loadSpecs, modelsOf, type Source, specFolder } from '../../spec-loader/load.ts'
 import { printProblems } from '../../spec-loader/problems.ts'
+import { checksOf, isLeftOut, statesFor, withCitedRequired } from '../check/ledger-checks.ts'
 import { timedRuns } from '../check/selection.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { violatedBy } from './named-mutants.ts'
 
 interface MutateOptions {
-  readonly model?: readonly string[]
+  readonly model?: readonly string[] | undefined
   readonly operators?: readonly string[]
   readonly sample?: number
   readonly seed?: number
-  readonly maxStates?: number
+  readonly maxStates?: number | undefined
+  readonly weak?: boolean
+  readonly cache?: string | undefined
   readonly json?: boolean
   readonly spec?: string
 }
@@ -32,13 +37,16 @@ interface MutateOptions {
 /** Models larger than this are not run for every mutant. */
 const defaultMaxStates = 50_000
 
-/** The models that check the mutants of one machine, and the limit on states for each. */
-interface Trial {
+/** What selects the checks for the mutants of one machine or folder. */
+interface Trial extends Pick<MutateOptions, 'model' | 'maxStates' | 'cache'> {
   readonly sources: readonly Source[]
-  readonly models: readonly string[]
-  /** Indices into the program's scenarios. */
-  readonly scenarios: readonly number[]
-  readonly states: number
+  readonly subject: string
+  readonly ledger: Ledger
+}
+
+interface Measured {
+  readonly baseline: Baseline
+  readonly observed: readonly Observed[]
 }
 
 interface NamedOutcome {
@@ -47,24 +55,36 @@ interface NamedOutcome {
   readonly by: readonly string[]
 }
 
-const mutantsTask = {
+/** Without `--model`, these are the checks of `muster evidence`, as far as they expect few enough states. */
+function checksFor(program: TProgram, { sources, subject, ledger, model = [], maxStates = Infinity }: Trial): Check[] {
+  const [{ isCheckedBy }] = subjectsNamed([subject], program) as [Subject]
+  const named = [...modelsOf(program).values()].filter(one => model.includes(one.name))
+  const isDue = (check: Check): boolean =>
+    !isLeftOut(check, withCitedRequired(ledger)) &&
+    (check.kind !== 'search' || (check.model.expect.distinct ?? 0) <= maxStates)
+  const all =
+    model.length > 0
+      ? named.map(one => (one.world.running ? walksOf(one, timedRuns) : searchOf(one)))
+      : checksOf(program, sources, ledger).filter(isDue)
+  return all.filter(isCheckedBy)
+}
+
+function measured(program: TProgram, trial: Trial): Measured {
+  const { sources, cache, maxStates } = trial
+  const baseline = new Baseline(program, sources, { cache, weak: true })
+  const observed = checksFor(program, trial).map(check =>
+    baseline.observed(check, { states: maxStates === undefined ? statesFor(check.model) : 4 * maxStates }),
+  )
+  return { baseline, observed }
+}
+
+const mutantsTask: Task<Trial, Mutant, Outcome> = {
   name: 'mutants',
-  prepare: async ({ sources, models: names, scenarios, states }: Trial) => {
-    const program = (await loadSources(sources)).program as TProgram
-    const models = names.map(name => modelsOf(program).get(name) as TModel)
-    const checks = [
-      ...scenariosOf(program).filter((_, i) => scenarios.includes(i)),
-      ...models.map(model => (model.world.running ? walksOf(model, timedRuns) : searchOf(model))),
-    ]
-    const baseline = new Baseline(program, sources)
-    const observed = checks.map(check => baseline.observed(check, { states }))
-    for (const { check, seen } of observed.filter(one => one.seen.unmet.length > 0))
-      process.stderr.write(
-        `muster: ${check.name} fails without any mutant, so the score is too low: ${seen.unmet[0]}\n`,
-      )
-    return async (mutant: Mutant) => tried(mutant, baseline, observed)
+  prepare: async trial => {
+    const { baseline, observed } = measured((await loadSources(trial.sources)).program as TProgram, trial)
+    return async mutant => tried(mutant, baseline, observed)
   },
-} satisfies Task<Trial, Mutant, Outcome>
+}
 
 /** Checks named mutants, each given by its index in the program. */
 const namedTask: Task<readonly Source[], number, NamedOutcome> = {
@@ -93,62 +113,47 @@ async function mutate(given: readonly string[], options: MutateOptions, leader?:
   const unknownOperator = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
   if (unknownOperator !== undefined)
     return refuse(`unknown mutation operator ${unknownOperator}; available: ${operators.join(', ')}`)
-  const stateLimit = options.maxStates ?? defaultMaxStates
-  const results: Outcome[] = []
-  for (const subject of subjects) {
-    const { name } = subject
-    const models = modelsFor(program, subject, options.model, stateLimit)
-    if (models.length === 0) return refuse(`${name} is in no model of at most ${stateLimit} states`)
+  const ledgerFile = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
+  const ledger = readLedger(ledgerFile)
+  if (typeof ledger === 'string') return refuse(`${ledgerFile}: ${ledger}`)
+  const { model, cache, maxStates = options.weak ? undefined : defaultMaxStates } = options
+  const [reached, results]: [Reached[], Outcome[]] = [[], []]
+  for (const [i, subject] of subjects.entries()) {
+    const trial = { sources: specs.sources, subject: [...new Set(given)][i] as string, ledger, model, cache, maxStates }
+    if (checksFor(program, trial).every(one => one.kind === 'scenario'))
+      return refuse(`${subject.name} is in no model${maxStates === undefined ? '' : ` of at most ${maxStates} states`}`)
     if (isEnding()) break
     const all = mutantsOfSubject(subject, specs.sources).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),
     )
-    const scenarios = options.model?.length
-      ? []
-      : scenariosOf(program).flatMap((one, i) => (subject.isCheckedBy(one) ? [i] : []))
-    const trial = { sources: specs.sources, scenarios, models: models.map(one => one.name), states: stateLimit * 4 }
+    const original = measured(program, trial)
+    for (const { check, seen } of original.observed.filter(one => one.seen.unmet.length > 0))
+      process.stderr.write(
+        `muster: ${check.name} fails without any mutant, so the score is too low: ${seen.unmet[0]}\n`,
+      )
     const mutants = sampled(all, options)
-    results.push(...(await (leader ? leader.farm(mutantsTask, trial, mutants) : runSerially(name, trial, mutants))))
+    const own = mutants.map(one => reachedBy(one, program, original.observed))
+    reached.push(...own)
+    if (!options.json) process.stdout.write(reachText(own, ink()))
+    if (options.weak) continue
+    results.push(
+      ...(leader ? await leader.farm(mutantsTask, trial, mutants) : runSerially(subject.name, original, mutants)),
+    )
   }
   clearProgress()
   const names = subjects.flatMap(one => one.machines.map(machine => machine.name))
-  const named = isEnding() ? [] : await namedMutants(program, specs.sources, names, leader)
-  const text = options.json
-    ? `${JSON.stringify(mutationJson(results, named), null, 2)}\n`
-    : mutationText(results, named, ink())
-  process.stdout.write(text)
+  const named = isEnding() || options.weak ? [] : await namedMutants(program, specs.sources, names, leader)
+  if (options.json) process.stdout.write(`${JSON.stringify(mutationJson(reached, results, named), null, 2)}\n`)
+  else if (!options.weak) process.stdout.write(mutationText(results, named, ink()))
   if (isEnding()) process.stderr.write('muster: Ctrl-C: not all mutants were tried\n')
   return named.some(one => !one.caught) ? 1 : isEnding() ? 2 : 0
 }
 
-async function runSerially(machine: string, trial: Trial, mutants: readonly Mutant[]): Promise<Outcome[]> {
-  const outcomeOf = await mutantsTask.prepare(trial)
-  const outcomes: Outcome[] = []
-  for (const mutant of mutants) {
-    if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${machine}: ${outcomes.length} of ${mutants.length}`)
-    outcomes.push(await outcomeOf(mutant))
-  }
-  return outcomes
-}
-
-/** Selects the machine's models that expect a result, unless they expect too many states. If none has a known size, it takes all. */
-function modelsFor(
-  program: TProgram,
-  subject: Subject,
-  wanted: readonly string[] | undefined,
-  stateLimit: number,
-): TModel[] {
-  const all = [...modelsOf(program).values()].filter(model => subject.isCheckedBy(searchOf(model)))
-  if (wanted && wanted.length > 0) return all.filter(model => wanted.includes(model.name))
-  const size = (model: TModel) =>
-    model.expect.distinct ?? (model.expect.verdict === 'violated' ? 0 : Number.POSITIVE_INFINITY)
-  const pinned = all
-    .filter(model => model.expect.verdict !== undefined && size(model) <= stateLimit)
-    .sort((a, b) => size(a) - size(b))
-  const unsized = all.filter(
-    model => !isLibrary(model) && !model.world.running && size(model) === Number.POSITIVE_INFINITY,
-  )
-  return pinned.length > 0 ? [...pinned, ...unsized.filter(model => model.expect.verdict === 'holds')] : unsized
+function runSerially(machine: string, { baseline, observed }: Measured, mutants: readonly Mutant[]): Outcome[] {
+  return mutants.map((mutant, done) => {
+    if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${machine}: ${done} of ${mutants.length}`)
+    return tried(mutant, baseline, observed)
+  })
 }
 
 function sampled(all: readonly Mutant[], { sample, seed }: MutateOptions): readonly Mutant[] {
