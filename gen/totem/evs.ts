@@ -564,8 +564,8 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(135, Ring$({ rep: self, seq: int(state.stored + 1, '185:34') }))
-  state.heardSeq = x.wrote(136, int(state.stored + 1, '186:23'))
+  state.ring = x.wrote(132, Ring$({ rep: self, seq: int(state.stored + 1, '185:34') }))
+  state.heardSeq = x.wrote(133, int(state.stored + 1, '186:23'))
   reserveAtStart(x)
   enterGather(x, 'InterfaceUp')
 }
@@ -573,19 +573,19 @@ function onStart(x: EvsWork): void {
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
-  if (!x.asked(137, same(token.ring, state.ring))) return x.refuse(137) // a token of another ring
-  if (!x.asked(138, token.hop > state.myHop)) return x.refuse(138) // a token seen before
+  if (!x.asked(134, same(token.ring, state.ring))) return x.refuse(134) // a token of another ring
+  if (!x.asked(135, token.hop > state.myHop)) return x.refuse(135) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(139, int(token.seq - state.aru, '198:10') < 16384)) return x.refuse(139)
+  if (!x.asked(136, int(token.seq - state.aru, '198:10') < 16384)) return x.refuse(136)
   const exhausted = state.phase === 'Operational' && Math.max(token.seq, token.hop) >= config.renewAt
-  if (x.asked(140, exhausted)) {
+  if (x.asked(137, exhausted)) {
     renew(x)
   }
-  if (!x.asked(141, !exhausted)) return x.refuse(141) // the ring is being renewed
+  if (!x.asked(138, !exhausted)) return x.refuse(138) // the ring is being renewed
   const before2 = state.lastAru
-  state.lastAru = x.wrote(142, token.aru)
-  if (x.asked(143, state.phase === 'Operational')) {
-    state.safeUpTo = x.wrote(144, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
+  state.lastAru = x.wrote(139, token.aru)
+  if (x.asked(140, state.phase === 'Operational')) {
+    state.safeUpTo = x.wrote(141, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
     release(x, Math.min(token.aru, before2))
     reportStability(x)
   }
@@ -607,11 +607,11 @@ function onToken(x: EvsWork, token: Token): void {
   )
   const asked = requestMissing(x, others, t.seq)
   t = alter(t, { missing: asked })
-  if (x.asked(145, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
-    state.held = x.wrote(146, false)
+  if (x.asked(142, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
+    state.held = x.wrote(143, false)
   }
   if (x.asked(
-    147,
+    144,
     int(int(int(state.released + 16384, '224:8') - allowed, '224:8') - config.window, '224:8') < t.seq,
   )) {
     allowed = 0
@@ -623,36 +623,36 @@ function onToken(x: EvsWork, token: Token): void {
     fcc: Math.max(int(int(t.fcc + total, '229:16') - state.sentLast, '229:16'), 0),
     backlog: Math.max(int(int(t.backlog + queued, '230:20') - state.waitedLast, '230:20'), 0),
   })
-  state.sentLast = x.wrote(148, total)
-  state.waitedLast = x.wrote(149, queued)
-  if (x.asked(150, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
+  state.sentLast = x.wrote(145, total)
+  state.waitedLast = x.wrote(146, queued)
+  if (x.asked(147, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(151, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '237:62') : 0)
-  if (x.asked(152, state.stuck > config.failToReceive && t.aruBy === self)) {
-    state.gaveUp = x.wrote(153, true)
-    state.failed = x.wrote(154, union(state.failed, setOf<NodeId>([self])))
-    if (x.asked(155, state.phase === 'Recovery')) {
+  state.stuck = x.wrote(148, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '237:62') : 0)
+  if (x.asked(149, state.stuck > config.failToReceive && t.aruBy === self)) {
+    state.gaveUp = x.wrote(150, true)
+    state.failed = x.wrote(151, union(state.failed, setOf<NodeId>([self])))
+    if (x.asked(152, state.phase === 'Recovery')) {
       restoreOldRing(x)
     }
     enterGather(x, 'FailedToReceive')
   } else {
-    state.myHop = x.wrote(156, token.hop)
+    state.myHop = x.wrote(153, token.hop)
     t = alter(t, { hop: int(t.hop + 1, '246:26') })
-    if (x.asked(157, state.phase === 'Recovery')) {
+    if (x.asked(154, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
-    state.saved = x.wrote(158, Ringing$({ kind: 'Ringing', token: t }))
+    state.saved = x.wrote(155, Ringing$({ kind: 'Ringing', token: t }))
     const holds = isRep(x) && state.held
-    if (x.asked(159, !holds)) {
+    if (x.asked(156, !holds)) {
       sendSaved(x)
     }
-    if (x.asked(160, state.phase === 'Operational')) {
+    if (x.asked(157, state.phase === 'Operational')) {
       deliver(x)
     }
     x.arm(tokenLost, config.token)
     x.arm(resend, config.tokenRetransmit)
-    if (x.asked(161, holds)) {
+    if (x.asked(158, holds)) {
       x.arm(holdToken, config.hold)
     }
   }
@@ -660,7 +660,7 @@ function onToken(x: EvsWork, token: Token): void {
 
 function onRenewRing(x: EvsWork): void {
   const { state } = x
-  if (!x.asked(162, state.phase === 'Operational')) return x.refuse(162) // a new ring is forming already
+  if (!x.asked(159, state.phase === 'Operational')) return x.refuse(159) // a new ring is forming already
   enterGather(x, 'JoinInOperational')
 }
 
@@ -676,9 +676,9 @@ function onResend(x: EvsWork): void {
 
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(163, same(theirs, state.ring))) return x.refuse(163) // it belongs to another ring
-  state.unchanged = x.wrote(164, 0)
-  if (x.asked(165, isRep(x))) {
+  if (!x.asked(160, same(theirs, state.ring))) return x.refuse(160) // it belongs to another ring
+  state.unchanged = x.wrote(161, 0)
+  if (x.asked(162, isRep(x))) {
     x.cancel(holdToken)
     sendSaved(x)
   }
@@ -686,15 +686,15 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
 
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(166, same(theirs, state.ring))) return x.refuse(166) // it belongs to another ring
-  state.unchanged = x.wrote(167, 0)
+  if (!x.asked(163, same(theirs, state.ring))) return x.refuse(163) // it belongs to another ring
+  state.unchanged = x.wrote(164, 0)
 }
 
 /** spec/totem/evs/delivery.mu */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(168, !same(of2.ring, state.ring))) {
-    state.proc = x.wrote(169, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(165, !same(of2.ring, state.ring))) {
+    state.proc = x.wrote(166, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInOperational')
   } else {
     storeMessage(x, of2)
@@ -705,13 +705,13 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(170, !same(of2.ring, state.ring))) {
-    if (!x.asked(171, !has(state.proc, of2.from))) return x.refuse(171) // the sender is already a candidate
-    state.proc = x.wrote(172, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(167, !same(of2.ring, state.ring))) {
+    if (!x.asked(168, !has(state.proc, of2.from))) return x.refuse(168) // the sender is already a candidate
+    state.proc = x.wrote(169, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
     // its ring was abandoned, and the store belongs to the old ring
-    if (!x.asked(173, !state.oldSaved)) return x.refuse(173)
+    if (!x.asked(170, !state.oldSaved)) return x.refuse(170)
     storeMessage(x, of2)
   }
 }
@@ -722,17 +722,17 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { config, state } = x
-  if (!x.asked(174, same(of2.ring, state.ring))) return x.refuse(174) // it belongs to another ring
-  if (x.asked(175, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
+  if (!x.asked(171, same(of2.ring, state.ring))) return x.refuse(171) // it belongs to another ring
+  if (x.asked(172, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
     restoreOldRing(x)
     enterGather(x, 'JoinInRecovery')
   }
   // only messages of old rings are sent during recovery
-  if (!x.asked(176, of2.body.kind === 'Old')) return x.refuse(176)
-  if (x.asked(177, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
+  if (!x.asked(173, of2.body.kind === 'Old')) return x.refuse(173)
+  if (x.asked(174, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
-    state.fresh = x.wrote(178, put(state.fresh, key, of2))
-    state.high = x.wrote(179, Math.max(state.high, of2.seq))
+    state.fresh = x.wrote(175, put(state.fresh, key, of2))
+    state.high = x.wrote(176, Math.max(state.high, of2.seq))
   }
   updateAru(x)
 }
@@ -741,18 +741,18 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
 function onAwaitStability(x: EvsWork, { ring: asked }: AwaitStability): void {
   const { state } = x
   // that ring has ended
-  if (!x.asked(180, state.phase === 'Operational' && same(asked, state.ring))) return x.refuse(180)
-  state.stableAt = x.wrote(181, state.delivered)
+  if (!x.asked(177, state.phase === 'Operational' && same(asked, state.ring))) return x.refuse(177)
+  state.stableAt = x.wrote(178, state.delivered)
   reportStability(x)
 }
 
 /** spec/totem/evs/delivery.mu */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
-  if (x.asked(182, first2)) {
-    state.urgent = x.wrote(183, append(state.urgent, body2))
+  if (x.asked(179, first2)) {
+    state.urgent = x.wrote(180, append(state.urgent, body2))
   } else {
-    state.queue = x.wrote(184, append(state.queue, body2))
+    state.queue = x.wrote(181, append(state.queue, body2))
   }
   cancelHold(x)
 }
@@ -762,10 +762,10 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
   const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
-  if (x.asked(185, first2)) {
-    state.urgent = x.wrote(186, next)
+  if (x.asked(182, first2)) {
+    state.urgent = x.wrote(183, next)
   } else {
-    state.queue = x.wrote(187, next)
+    state.queue = x.wrote(184, next)
   }
   cancelHold(x)
 }
@@ -776,11 +776,11 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(188, same(done2, state.ring))) return x.refuse(188) // the synchronisation belongs to an earlier ring
-  state.waiting = x.wrote(189, false)
-  state.queue = x.wrote(190, concat(state.queue, state.urgent))
-  state.urgent = x.wrote(191, List.of<Body>())
-  if (x.asked(192, size(state.queue) !== 0)) {
+  if (!x.asked(185, same(done2, state.ring))) return x.refuse(185) // the synchronisation belongs to an earlier ring
+  state.waiting = x.wrote(186, false)
+  state.queue = x.wrote(187, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(188, List.of<Body>())
+  if (x.asked(189, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -810,24 +810,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(193, isRep(x))) return x.refuse(193) // only the representative announces the ring
+  if (!x.asked(190, isRep(x))) return x.refuse(190) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(194, !same(theirs, state.ring))) return x.refuse(194) // it announces this node's own ring
-  state.proc = x.wrote(195, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(191, !same(theirs, state.ring))) return x.refuse(191) // it announces this node's own ring
+  state.proc = x.wrote(192, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(196, !same(theirs, state.ring))) return x.refuse(196) // it announces this node's own ring
-  if (!x.asked(197, !has(state.proc, peer))) return x.refuse(197) // the sender is already a candidate
-  state.proc = x.wrote(198, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(193, !same(theirs, state.ring))) return x.refuse(193) // it announces this node's own ring
+  if (!x.asked(194, !has(state.proc, peer))) return x.refuse(194) // the sender is already a candidate
+  state.proc = x.wrote(195, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -850,12 +850,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(199, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(200, !has(accused, self))) return x.refuse(200) // the join lists this node as failed
+  state.heardSeq = x.wrote(196, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(197, !has(accused, self))) return x.refuse(197) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(201, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(201)
+  if (!x.asked(198, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(198)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(202, state.phase === 'Operational')) {
+  if (x.asked(199, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -863,16 +863,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(203, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(200, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(204, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(201, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(205, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(205)
+  if (!x.asked(202, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(202)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -880,13 +880,13 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { config, state } = x
-  state.heardSeq = x.wrote(206, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(203, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(207, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(207)
+  if (!x.asked(204, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(204)
   restoreOldRing(x)
-  if (x.asked(208, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
-    state.proc = x.wrote(209, toSet(state.joining))
-    state.failed = x.wrote(210, emptySet<NodeId>())
+  if (x.asked(205, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
+    state.proc = x.wrote(206, toSet(state.joining))
+    state.failed = x.wrote(207, emptySet<NodeId>())
   }
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
@@ -896,10 +896,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(211, same(toSet(c.members), candidates(x)))) return x.refuse(211)
-  if (!x.asked(212, c.ring.seq > state.ring.seq)) return x.refuse(212) // an old commit token
+  if (!x.asked(208, same(toSet(c.members), candidates(x)))) return x.refuse(208)
+  if (!x.asked(209, c.ring.seq > state.ring.seq)) return x.refuse(209) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(213, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(213)
+  if (!x.asked(210, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(210)
   enterCommit(x, c)
 }
 
@@ -911,9 +911,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(214, c.ring.seq === state.ring.seq)) return x.refuse(214) // it belongs to another ring
+  if (!x.asked(211, c.ring.seq === state.ring.seq)) return x.refuse(211) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(215, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(215)
+  if (!x.asked(212, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(212)
   enterRecovery(x, c)
 }
 
@@ -924,11 +924,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(216, isRep(x) && !state.originated)) return x.refuse(216)
-  state.originated = x.wrote(217, true)
-  state.flagged = x.wrote(218, size(state.owed) !== 0)
+  if (!x.asked(213, isRep(x) && !state.originated)) return x.refuse(213)
+  state.originated = x.wrote(214, true)
+  state.flagged = x.wrote(215, size(state.owed) !== 0)
   state.saved = x.wrote(
-    219,
+    216,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -953,8 +953,8 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 /** spec/totem/evs/reservation.mu */
 function onSaveEnded(x: EvsWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
-  if (!x.asked(220, owner === 'Evs')) return x.refuse(220) // another machine waits for it
-  state.reserved = x.wrote(221, Math.min(number2, state.stored))
+  if (!x.asked(217, owner === 'Evs')) return x.refuse(217) // another machine waits for it
+  state.reserved = x.wrote(218, Math.min(number2, state.stored))
 }
 
 /** A node that shuts down lists itself as failed, so that the others need not wait for a timeout. */
@@ -1393,33 +1393,27 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
  */
 function enterRecovery(x: EvsWork, c: CommitToken): void {
   const { config, self, state } = x
-  const savedAru = state.oldAru
-  const savedHigh = state.oldHigh
-  const hadReceived = state.received
   x.become(90, 'Recovery')
-  state.oldAru = x.wrote(91, savedAru)
-  state.oldHigh = x.wrote(92, savedHigh)
-  state.received = x.wrote(93, hadReceived)
-  state.joining = x.wrote(94, c.members)
-  state.entries = x.wrote(95, c.entries)
+  state.joining = x.wrote(91, c.members)
+  state.entries = x.wrote(92, c.entries)
   const ours = keepPairs(
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
         i => [
-          itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:24:37'),
-          itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:24:49'),
+          itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:17:37'),
+          itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:17:49'),
         ] as const
       ),
     ),
     (n, e) => has(moved(x), n),
   )
-  if (x.asked(96, ours.values.some(e2 => !e2.received))) {
+  if (x.asked(93, ours.values.some(e2 => !e2.received))) {
     const low = min(
       concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)),
-      'spec/totem/evs/recovery.mu:26:17',
+      'spec/totem/evs/recovery.mu:19:17',
     )
     state.owed = x.wrote(
-      97,
+      94,
       new List<Body>(
         pairs(state.store).filter(([s, m]) => s > low && s <= state.oldHigh).map(
           ([s, m]) => Old$({ kind: 'Old', of: m })
@@ -1427,18 +1421,18 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
       ),
     )
   }
-  state.fresh = x.wrote(98, emptyMap<number, SequencedMessage>())
-  state.aru = x.wrote(99, 0)
-  state.high = x.wrote(100, 0)
-  state.missed = x.wrote(101, emptyMap<number, number>())
-  state.stuck = x.wrote(102, 0)
-  state.myHop = x.wrote(103, -1)
-  state.unchanged = x.wrote(104, 0)
+  state.fresh = x.wrote(95, emptyMap<number, SequencedMessage>())
+  state.aru = x.wrote(96, 0)
+  state.high = x.wrote(97, 0)
+  state.missed = x.wrote(98, emptyMap<number, number>())
+  state.stuck = x.wrote(99, 0)
+  state.myHop = x.wrote(100, -1)
+  state.unchanged = x.wrote(101, 0)
   state.saved = x.wrote(
-    105,
+    102,
     Forming$({
       kind: 'Forming',
-      token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:36:36') }),
+      token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:29:36') }),
       next: ringSuccessor(state.joining, self),
     }),
   )
@@ -1466,7 +1460,7 @@ function enterOperational(x: EvsWork): void {
       if (it.kind === 'Old') {
         const { of: inner } = it
         if (x.asked(
-          106,
+          103,
           same(inner.ring, state.oldRing) && inner.seq > state.released && s <= upTo && !has(old, inner.seq),
         )) {
           const key = inner.seq
@@ -1479,75 +1473,75 @@ function enterOperational(x: EvsWork): void {
       }
     }
   }
-  state.store = x.wrote(107, old)
+  state.store = x.wrote(104, old)
   state.safeUpTo = x.wrote(
-    108,
+    105,
     max(
       concat(
         List.of<number>(state.safeUpTo),
         new List<number>(
           indices(state.entries).items.filter(
-            i => has(transitional, itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:61:88'))
-          ).map(i => itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:61:35').delivered),
+            i => has(transitional, itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:54:88'))
+          ).map(i => itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:54:35').delivered),
         ),
       ),
-      'spec/totem/evs/recovery.mu:61:17',
+      'spec/totem/evs/recovery.mu:54:17',
     ),
   )
   deliver(x)
   x.emit(TransitionalInstalled$({ kind: 'Moved', ring: state.ring, members: transitional }))
-  state.waiting = x.wrote(109, true)
+  state.waiting = x.wrote(106, true)
   let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
-    gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:69:25')
-    state.delivered = x.wrote(110, s3)
-    if (x.asked(111, has(transitional, m3.from) || !gap)) {
+    gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:62:25')
+    state.delivered = x.wrote(107, s3)
+    if (x.asked(108, has(transitional, m3.from) || !gap)) {
       deliverMessage(x, m3)
     }
   }
-  x.become(112, 'Operational')
-  state.joining = x.wrote(113, list)
-  state.members = x.wrote(114, toSet(list))
-  state.proc = x.wrote(115, state.members)
-  state.failed = x.wrote(116, emptySet<NodeId>())
-  state.oldRing = x.wrote(117, state.ring)
-  state.oldSaved = x.wrote(118, false)
-  state.gaveUp = x.wrote(119, false)
+  x.become(109, 'Operational')
+  state.joining = x.wrote(110, list)
+  state.members = x.wrote(111, toSet(list))
+  state.proc = x.wrote(112, state.members)
+  state.failed = x.wrote(113, emptySet<NodeId>())
+  state.oldRing = x.wrote(114, state.ring)
+  state.oldSaved = x.wrote(115, false)
+  state.gaveUp = x.wrote(116, false)
   x.emit(Installed$({ kind: 'Installed', ring: state.ring, members: state.members }))
-  state.store = x.wrote(120, keepPairs(next, (s4, m4) => s4 > top))
-  state.aru = x.wrote(121, upTo)
-  state.high = x.wrote(122, top)
+  state.store = x.wrote(117, keepPairs(next, (s4, m4) => s4 > top))
+  state.aru = x.wrote(118, upTo)
+  state.high = x.wrote(119, top)
   state.delivered = x.wrote(
-    123,
-    max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:86:18'),
+    120,
+    max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:79:18'),
   )
-  state.released = x.wrote(124, state.delivered)
-  state.safeUpTo = x.wrote(125, 0)
-  state.lastAru = x.wrote(126, 0)
+  state.released = x.wrote(121, state.delivered)
+  state.safeUpTo = x.wrote(122, 0)
+  state.lastAru = x.wrote(123, 0)
 }
 
 /** The runtime saves the first step before it performs any effect. (spec/totem/evs/reservation.mu) */
 function reserveAtStart(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(127, config.reserve > 0)) return // each ring is saved before it is used
-  state.stored = x.wrote(128, reservationFor(x, state.ring.seq))
-  state.reserved = x.wrote(129, state.stored)
+  if (!x.asked(124, config.reserve > 0)) return // each ring is saved before it is used
+  state.stored = x.wrote(125, reservationFor(x, state.ring.seq))
+  state.reserved = x.wrote(126, state.stored)
 }
 
 /** spec/totem/evs/reservation.mu */
 function reserve(x: EvsWork, seq: number): void {
   const { state } = x
-  if (!x.asked(130, reservationFor(x, seq) > state.stored)) return // these numbers are reserved
-  state.stored = x.wrote(131, reservationFor(x, seq))
+  if (!x.asked(127, reservationFor(x, seq) > state.stored)) return // these numbers are reserved
+  state.stored = x.wrote(128, reservationFor(x, seq))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Evs', number: state.stored }))
 }
 
 /** After an orderly stop, the ring numbers continue without a jump. (spec/totem/evs/reservation.mu) */
 function releaseReservation(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(132, config.reserve > 0)) return // nothing is reserved
-  state.stored = x.wrote(133, state.ring.seq)
-  state.reserved = x.wrote(134, Math.min(state.reserved, state.stored))
+  if (!x.asked(129, config.reserve > 0)) return // nothing is reserved
+  state.stored = x.wrote(130, state.ring.seq)
+  state.reserved = x.wrote(131, Math.min(state.reserved, state.stored))
 }
 
 /** Returns the members that the next ring would have. */
@@ -1760,138 +1754,135 @@ const sites: readonly Site[] = [
   /* 87 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 36, column: 5, text: 'sentLast := 0', field: 'sentLast' },
   /* 88 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
   /* 89 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 39, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 90 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 93 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'received := hadReceived', field: 'received' },
-  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 96 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 25, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
-  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 100 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'high := 0', field: 'high' },
-  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'aruStalls := 0', field: 'stuck' },
-  /* 103 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 105 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 36, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
-  /* 106 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 53, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 59, column: 5, text: 'store := old', field: 'store' },
-  /* 108 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 61, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
-  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 64, column: 5, text: 'awaitingSync := true', field: 'waiting' },
-  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 111 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 71, column: 10, text: 'm.from in transitional or not gap' },
-  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'become Operational', field: 'phase' },
-  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'joining := list', field: 'joining' },
-  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'proc := members', field: 'proc' },
-  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
-  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 121 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 122 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'high := top', field: 'high' },
-  /* 123 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 124 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
-  /* 125 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 126 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 127 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 25, column: 10, text: 'config.reserve > 0', reason: 'each ring is saved before it is used' },
-  /* 128 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 26, column: 5, text: 'stored := reservationFor(ring.seq)', field: 'stored' },
-  /* 129 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 27, column: 5, text: 'reserved := stored', field: 'reserved' },
-  /* 130 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 31, column: 10, text: 'reservationFor(seq) > stored', reason: 'these numbers are reserved' },
-  /* 131 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 32, column: 5, text: 'stored := reservationFor(seq)', field: 'stored' },
-  /* 132 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 42, column: 10, text: 'config.reserve > 0', reason: 'nothing is reserved' },
-  /* 133 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 43, column: 5, text: 'stored := ring.seq', field: 'stored' },
-  /* 134 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 44, column: 5, text: 'reserved := min(reserved, stored)', field: 'reserved' },
-  /* 135 */ { kind: 'assign', file, line: 185, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 136 */ { kind: 'assign', file, line: 186, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
-  /* 137 */ { kind: 'when', file, line: 195, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 138 */ { kind: 'when', file, line: 196, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 139 */ { kind: 'when', file, line: 198, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 140 */ { kind: 'if', file, line: 200, column: 8, text: 'exhausted' },
-  /* 141 */ { kind: 'when', file, line: 201, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
-  /* 142 */ { kind: 'assign', file, line: 203, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 143 */ { kind: 'if', file, line: 206, column: 8, text: 'phase == Operational' },
-  /* 144 */ { kind: 'assign', file, line: 207, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 145 */ { kind: 'if', file, line: 222, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 146 */ { kind: 'assign', file, line: 222, column: 86, text: 'held := false', field: 'held' },
-  /* 147 */ { kind: 'if', file, line: 224, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 148 */ { kind: 'assign', file, line: 232, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 149 */ { kind: 'assign', file, line: 233, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
-  /* 150 */ { kind: 'if', file, line: 234, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 151 */ { kind: 'assign', file, line: 237, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
-  /* 152 */ { kind: 'if', file, line: 238, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
-  /* 153 */ { kind: 'assign', file, line: 239, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
-  /* 154 */ { kind: 'assign', file, line: 240, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 155 */ { kind: 'if', file, line: 242, column: 10, text: 'phase == Recovery' },
-  /* 156 */ { kind: 'assign', file, line: 245, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 157 */ { kind: 'if', file, line: 247, column: 10, text: 'phase == Recovery' },
-  /* 158 */ { kind: 'assign', file, line: 248, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 159 */ { kind: 'if', file, line: 250, column: 10, text: 'not holds' },
-  /* 160 */ { kind: 'if', file, line: 251, column: 10, text: 'phase == Operational' },
-  /* 161 */ { kind: 'if', file, line: 254, column: 10, text: 'holds' },
-  /* 162 */ { kind: 'when', file, line: 267, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
-  /* 163 */ { kind: 'when', file, line: 394, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 164 */ { kind: 'assign', file, line: 395, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 165 */ { kind: 'if', file, line: 396, column: 8, text: 'isRep()' },
-  /* 166 */ { kind: 'when', file, line: 402, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 167 */ { kind: 'assign', file, line: 403, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 168 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 13, column: 8, text: 'of.ring != ring' },
-  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 14, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 170 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 23, column: 8, text: 'of.ring != ring' },
-  /* 171 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 24, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
-  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 25, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 173 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 28, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
-  /* 174 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 35, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 175 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
-  /* 176 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 41, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 177 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 42, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
-  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
-  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 44, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 180 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 73, column: 10, text: 'phase == Operational and asked == ring', reason: 'that ring has ended' },
-  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 74, column: 5, text: 'stableAt := Some(delivered)', field: 'stableAt' },
-  /* 182 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 84, column: 8, text: 'first' },
-  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 185 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 92, column: 8, text: 'first' },
-  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 92, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 92, column: 40, text: 'queue := next', field: 'queue' },
-  /* 188 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 99, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 189 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 100, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 190 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 101, column: 5, text: 'queue := queue + urgent', field: 'queue' },
-  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 102, column: 5, text: 'urgent := []', field: 'urgent' },
-  /* 192 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 103, column: 8, text: 'queue != []' },
-  /* 193 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 194 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 196 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 197 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 198 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 199 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 200 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 201 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 202 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 203 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 204 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 205 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 206 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 207 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 208 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
-  /* 209 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
-  /* 210 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
-  /* 211 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 212 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 56, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 213 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 57, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 214 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 65, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 215 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 216 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 72, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 217 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'originated := true', field: 'originated' },
-  /* 218 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 74, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 219 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 75, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
-  /* 220 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 36, column: 10, text: 'owner == "Evs"', reason: 'another machine waits for it' },
-  /* 221 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 37, column: 5, text: 'reserved := min(number, stored)', field: 'reserved' },
+  /* 90 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 14, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 15, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 16, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 93 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 18, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
+  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 24, column: 5, text: 'high := 0', field: 'high' },
+  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 25, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 26, column: 5, text: 'aruStalls := 0', field: 'stuck' },
+  /* 100 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 28, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
+  /* 103 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 46, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 52, column: 5, text: 'store := old', field: 'store' },
+  /* 105 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 54, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
+  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 57, column: 5, text: 'awaitingSync := true', field: 'waiting' },
+  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 63, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 108 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 64, column: 10, text: 'm.from in transitional or not gap' },
+  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 66, column: 5, text: 'become Operational', field: 'phase' },
+  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 67, column: 5, text: 'joining := list', field: 'joining' },
+  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 68, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 69, column: 5, text: 'proc := members', field: 'proc' },
+  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 71, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 72, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
+  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'high := top', field: 'high' },
+  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 121 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'released := delivered', field: 'released' },
+  /* 122 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 81, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 123 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 82, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 124 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 25, column: 10, text: 'config.reserve > 0', reason: 'each ring is saved before it is used' },
+  /* 125 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 26, column: 5, text: 'stored := reservationFor(ring.seq)', field: 'stored' },
+  /* 126 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 27, column: 5, text: 'reserved := stored', field: 'reserved' },
+  /* 127 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 31, column: 10, text: 'reservationFor(seq) > stored', reason: 'these numbers are reserved' },
+  /* 128 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 32, column: 5, text: 'stored := reservationFor(seq)', field: 'stored' },
+  /* 129 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 42, column: 10, text: 'config.reserve > 0', reason: 'nothing is reserved' },
+  /* 130 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 43, column: 5, text: 'stored := ring.seq', field: 'stored' },
+  /* 131 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 44, column: 5, text: 'reserved := min(reserved, stored)', field: 'reserved' },
+  /* 132 */ { kind: 'assign', file, line: 185, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 133 */ { kind: 'assign', file, line: 186, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 134 */ { kind: 'when', file, line: 195, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 135 */ { kind: 'when', file, line: 196, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 136 */ { kind: 'when', file, line: 198, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 137 */ { kind: 'if', file, line: 200, column: 8, text: 'exhausted' },
+  /* 138 */ { kind: 'when', file, line: 201, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
+  /* 139 */ { kind: 'assign', file, line: 203, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 140 */ { kind: 'if', file, line: 206, column: 8, text: 'phase == Operational' },
+  /* 141 */ { kind: 'assign', file, line: 207, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 142 */ { kind: 'if', file, line: 222, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 143 */ { kind: 'assign', file, line: 222, column: 86, text: 'held := false', field: 'held' },
+  /* 144 */ { kind: 'if', file, line: 224, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 145 */ { kind: 'assign', file, line: 232, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 146 */ { kind: 'assign', file, line: 233, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 147 */ { kind: 'if', file, line: 234, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 148 */ { kind: 'assign', file, line: 237, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 149 */ { kind: 'if', file, line: 238, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 150 */ { kind: 'assign', file, line: 239, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 151 */ { kind: 'assign', file, line: 240, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 152 */ { kind: 'if', file, line: 242, column: 10, text: 'phase == Recovery' },
+  /* 153 */ { kind: 'assign', file, line: 245, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 154 */ { kind: 'if', file, line: 247, column: 10, text: 'phase == Recovery' },
+  /* 155 */ { kind: 'assign', file, line: 248, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 156 */ { kind: 'if', file, line: 250, column: 10, text: 'not holds' },
+  /* 157 */ { kind: 'if', file, line: 251, column: 10, text: 'phase == Operational' },
+  /* 158 */ { kind: 'if', file, line: 254, column: 10, text: 'holds' },
+  /* 159 */ { kind: 'when', file, line: 267, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
+  /* 160 */ { kind: 'when', file, line: 394, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 161 */ { kind: 'assign', file, line: 395, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 162 */ { kind: 'if', file, line: 396, column: 8, text: 'isRep()' },
+  /* 163 */ { kind: 'when', file, line: 402, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 164 */ { kind: 'assign', file, line: 403, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 165 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 13, column: 8, text: 'of.ring != ring' },
+  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 14, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 167 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 23, column: 8, text: 'of.ring != ring' },
+  /* 168 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 24, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 25, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 170 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 28, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
+  /* 171 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 35, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 172 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
+  /* 173 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 41, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 174 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 42, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 44, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 177 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 73, column: 10, text: 'phase == Operational and asked == ring', reason: 'that ring has ended' },
+  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 74, column: 5, text: 'stableAt := Some(delivered)', field: 'stableAt' },
+  /* 179 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 84, column: 8, text: 'first' },
+  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 182 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 92, column: 8, text: 'first' },
+  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 92, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 92, column: 40, text: 'queue := next', field: 'queue' },
+  /* 185 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 99, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 100, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 101, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 188 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 102, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 189 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 103, column: 8, text: 'queue != []' },
+  /* 190 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 191 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 193 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 194 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 196 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 197 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 198 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 199 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 200 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 202 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 203 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 204 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 205 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
+  /* 206 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
+  /* 207 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
+  /* 208 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 209 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 56, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 210 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 57, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 211 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 65, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 212 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 213 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 72, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 214 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'originated := true', field: 'originated' },
+  /* 215 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 74, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 216 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 75, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 217 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 36, column: 10, text: 'owner == "Evs"', reason: 'another machine waits for it' },
+  /* 218 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 37, column: 5, text: 'reserved := min(number, stored)', field: 'reserved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {

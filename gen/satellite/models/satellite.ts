@@ -128,6 +128,9 @@ export type IsolateParent = Rec & { readonly kind: 'Part'; readonly alone: NodeI
 /** A process on the node multicasts a `Note`. */
 export type SendNote = Rec & { readonly kind: 'Speak' }
 
+/** It multicasts two in a row. */
+export type SendTwoNotes = Rec & { readonly kind: 'SendTwoNotes' }
+
 /** The partitions merge into one ring. */
 export type Reunite = Rec & { readonly kind: 'Reunite' }
 
@@ -189,6 +192,8 @@ export const IsolateParentShape: RecordShape = {
 }
 
 export const SendNoteShape: RecordShape = { kind: 'record', name: 'Speak', source: 'SendNote', tag: true, fields: [] }
+
+export const SendTwoNotesShape: RecordShape = { kind: 'record', name: 'SendTwoNotes', tag: true, fields: [] }
 
 export const ReuniteShape: RecordShape = { kind: 'record', name: 'Reunite', tag: true, fields: [] }
 
@@ -303,7 +308,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   if (!x.asked(3, has(keysOf(state.rings), peer))) return x.refuse(3) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '54:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '56:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -343,20 +348,20 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   // the sender is no longer on that ring
   if (!x.asked(
     11,
-    has(state.rings, peer) && (same(valueAt(state.rings, peer, '91:29'), ring) || config.carriesOver),
+    has(state.rings, peer) && (same(valueAt(state.rings, peer, '93:29'), ring) || config.carriesOver),
   )) return x.refuse(11)
   x.send(
     Ordered$({ kind: 'Ordered', load, from: peer }),
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '92:72'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '94:72'))).map(([n, r]) => n),
     ),
   )
 }
 
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '76:16'))
-  const ring = Ring$({ rep: min(view, '77:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '78:16'))
+  const ring = Ring$({ rep: min(view, '79:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -395,18 +400,18 @@ const settingsOfOrder: Settings<OrderConfig> = {
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 76, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 82, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 86, column: 10, text: 'config.grantsAuthority and size(toSet(values(rings))) == 1', reason: 'no ring gains authority' },
-  /* 3 */ { kind: 'when', file, line: 53, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 4 */ { kind: 'assign', file, line: 55, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 5 */ { kind: 'if', file, line: 56, column: 8, text: 'others != {}' },
-  /* 6 */ { kind: 'when', file, line: 59, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
-  /* 7 */ { kind: 'when', file, line: 65, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
-  /* 8 */ { kind: 'assign', file, line: 70, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 9 */ { kind: 'if', file, line: 71, column: 8, text: 'config.forgets' },
-  /* 10 */ { kind: 'assign', file, line: 71, column: 25, text: 'highest := 0', field: 'highest' },
-  /* 11 */ { kind: 'when', file, line: 91, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
+  /* 0 */ { kind: 'assign', file, line: 78, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 84, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 88, column: 10, text: 'config.grantsAuthority and size(toSet(values(rings))) == 1', reason: 'no ring gains authority' },
+  /* 3 */ { kind: 'when', file, line: 55, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 4 */ { kind: 'assign', file, line: 57, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 5 */ { kind: 'if', file, line: 58, column: 8, text: 'others != {}' },
+  /* 6 */ { kind: 'when', file, line: 61, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
+  /* 7 */ { kind: 'when', file, line: 67, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
+  /* 8 */ { kind: 'assign', file, line: 72, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 9 */ { kind: 'if', file, line: 73, column: 8, text: 'config.forgets' },
+  /* 10 */ { kind: 'assign', file, line: 73, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 11 */ { kind: 'when', file, line: 93, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -550,7 +555,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '141:17') - 1, '141:17'),
+    expected: int(int(2 * config.quorum, '143:17') - 1, '143:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -591,11 +596,11 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 117, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 131, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 134, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 144, column: 8, text: 'self in config.stragglers' },
+  /* 0 */ { kind: 'if', file, line: 119, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 133, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 136, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 146, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -676,12 +681,22 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
   return match<string, Reaction<SatelliteTalkerWork>>(name)
     .with('start', () => () => {})
     .with('Speak', () => x => onSendNote(x))
+    .with('SendTwoNotes', () => x => onSendTwoNotes(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
 function onSendNote(x: SatelliteTalkerWork): void {
+  sendNote(x)
+}
+
+function onSendTwoNotes(x: SatelliteTalkerWork): void {
+  sendNote(x)
+  sendNote(x)
+}
+
+function sendNote(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '161:13'))
+  state.said = x.wrote(0, int(state.said + 1, '168:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -692,7 +707,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 161, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 168, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -706,7 +721,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
 
 /** A process that multicasts notes with increasing numbers, also across restarts. */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
-  hears: SendNote,
+  hears: SendNote | SendTwoNotes,
   emits: Multicast,
   messages: never,
 }> = {
@@ -720,7 +735,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   state: rulesOfSatelliteTalker.state,
   timers: [],
   receives: [],
-  hears: [SendNoteShape],
+  hears: [SendNoteShape, SendTwoNotesShape],
   sends: [],
   emits: [MulticastShape],
   sites: sitesOfSatelliteTalker,
@@ -801,12 +816,12 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 180, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
-  /* 1 */ { kind: 'assign', file, line: 181, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 184, column: 21, text: 'comesLater(get(reached, node), sequence)' },
-  /* 3 */ { kind: 'assign', file, line: 185, column: 5, text: 'reached[node] := sequence', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 187, column: 22, text: 'reached := reached - { node }', field: 'reached' },
-  /* 5 */ { kind: 'assign', file, line: 188, column: 27, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 187, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 188, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 191, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 192, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 194, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 5 */ { kind: 'assign', file, line: 195, column: 27, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -915,10 +930,10 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 199, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 2 */ { kind: 'assign', file, line: 201, column: 31, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 3 */ { kind: 'assign', file, line: 202, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 204, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 206, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 208, column: 31, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 3 */ { kind: 'assign', file, line: 209, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -1057,18 +1072,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 224, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 226, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 227, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 230, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 232, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 232, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 235, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 238, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 240, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 243, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 244, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 245, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 231, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 233, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 234, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 237, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 239, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 239, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 242, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 245, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 247, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 250, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 251, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 252, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1153,7 +1168,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 259, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 266, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {

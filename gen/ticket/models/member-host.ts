@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptyMap, emptySet, has } from '../../../src/core/ops.ts'
+import { emptyMap, emptySet, given, has } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -93,6 +93,9 @@ export interface MemberHostConfig {
   readonly acquireAfter: number
   /** The state folder is lost at each restart. */
   readonly wipes: boolean
+  /** The ticket was in use under an earlier release, or another ticket of the file has this list. */
+  readonly wasInUse: boolean
+  readonly sibling: SortedSet<NodeId> | null
 }
 
 export interface MemberHostState {
@@ -133,17 +136,17 @@ function react(name: string): Reaction<MemberHostWork> {
 
 function onStart(x: MemberHostWork): void {
   const { config, state } = x
-  state.starts = x.wrote(0, int(state.starts + 1, '38:15'))
+  state.starts = x.wrote(0, int(state.starts + 1, '41:15'))
   x.emit(MemberStarted$({
     kind: 'MemberStarted',
     settings: fromFile(x),
-    incarnation: int(1000 * state.starts, '41:20'),
+    incarnation: int(1000 * state.starts, '44:20'),
     restored: config.wipes
       ? Agreement$({ version: noVersion, members: emptyMap<NodeId, Seat>(), promised: null, accepted: null })
       : null,
-    wasInUse: false,
-    sibling: null,
-    isAdded: false,
+    wasInUse: config.wasInUse && state.starts === 1,
+    sibling: given(config.sibling, it => it !== null ? listOf(it) : null),
+    isAdded: config.sibling !== null && state.starts > 1,
   }))
 }
 
@@ -173,19 +176,23 @@ const settings: Settings<MemberHostConfig> = {
     { name: 'expire', shape: { kind: 'duration' }, optional: true },
     { name: 'acquireAfter', shape: { kind: 'duration' }, optional: true },
     { name: 'wipes', shape: { kind: 'bool' }, optional: true },
+    { name: 'wasInUse', shape: { kind: 'bool' }, optional: true },
+    { name: 'sibling', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } }, optional: true },
   ],
   defaults: {
     expire: () => 20000,
     acquireAfter: () => 2000,
     wipes: () => false,
+    wasInUse: () => false,
+    sibling: () => null,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 38, column: 5, text: 'starts := starts + 1', field: 'starts' },
-  /* 1 */ { kind: 'when', file, line: 46, column: 10, text: 'self in members and members != file', reason: 'the member has that file, or would not start with it' },
-  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'file := members', field: 'file' },
+  /* 0 */ { kind: 'assign', file, line: 41, column: 5, text: 'starts := starts + 1', field: 'starts' },
+  /* 1 */ { kind: 'when', file, line: 52, column: 10, text: 'self in members and members != file', reason: 'the member has that file, or would not start with it' },
+  /* 2 */ { kind: 'assign', file, line: 53, column: 5, text: 'file := members', field: 'file' },
 ]
 
 const rules: Rules<MemberHostConfig, MemberHostState> = {

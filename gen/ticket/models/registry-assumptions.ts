@@ -219,8 +219,8 @@ const settingsOfSiteNode: Settings<SiteNodeConfig> = {
 }
 
 const sitesOfSiteNode: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 107, column: 5, text: 'members := now', field: 'members' },
-  /* 1 */ { kind: 'if', file, line: 111, column: 8, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 100, column: 5, text: 'members := now', field: 'members' },
+  /* 1 */ { kind: 'if', file, line: 104, column: 8, text: 'false' },
 ]
 
 const rulesOfSiteNode: Rules<SiteNodeConfig, SiteNodeState> = {

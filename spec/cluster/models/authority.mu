@@ -1,16 +1,18 @@
 /// Checks `cluster/authority`: whichever nodes are lost, a ring that acts has each acknowledged change (`neverMissed`), and none is ever
 /// kept aside. cluster/mutants/authority leaves out each clause.
 
-use cluster/messages: FirstCib
+use votequorum/messages: SetExpectedVotes
+use cluster/messages: Announce, FirstCib
 use cluster/replication/claims: HeirsChanged, HeirsFound
-use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, NoRevival, SoundPlans
+use cluster/properties: ActiveOnce, ChangesKept, ChangesOwed, FencedIsOff, NoRevival, SoundPlans
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Overhear, Part, RoomPort, Rooms, Tear
+use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Mend, Overhear, Part, RoomPort, Rooms,
+  Tear
 use cluster/models/cibs: bare, sized, withQuorumPolicy, withStuck
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/editor: Editor, PromptDisk
@@ -27,8 +29,23 @@ machine HeirsRecord {
   }
 }
 
-stack WithHeirs = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, HeirsRecord, Leases, FenceScheduler, Fencer,
-  Controller, Executor, Trials, Console
+/// An operator ends the wait for absent nodes, and so accepts the loss of their changes.
+signal Override
+
+machine Overrider {
+  durable {
+    hasOverridden: bool = false
+  }
+  on Override { emit SetExpectedVotes(expected: 1) }
+  on Announce(msg) {
+    when msg is WaitOverridden(_) else "it is another message"
+    hasOverridden := true
+    emit ChangesOwed(now: false)
+  }
+}
+
+stack WithHeirs = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, HeirsRecord, Overrider, Leases, FenceScheduler,
+  Fencer, Controller, Executor, Trials, Console
 
 /// Either node of a pair can be quorate alone, also after a restart, as with a quorum device.
 model PairAuthority of ClusterGuarantees {
@@ -85,6 +102,57 @@ model PairRestartsAlone of PairAuthority {
   }
   sometimes lastContinues: 1.up and 1.mayAct and 1.replicas == { 1 } and 1.ownCommitState.restored
   expect holds, distinct 19_856
+}
+
+/// Node 2 comes up alone, and may have missed a change. An operator overrides its wait and changes the CIB, and node 1 returns.
+model PairOverridden of PairAuthority {
+  world {
+    links stream, notice Gone, one order
+    operator Kill at members <= 2
+    operator Override at { 2 } <= 1
+    operator Command(wish in { Replace }) at members <= 2
+  }
+  always aloneWithAll: true
+  always noneKeptAside: 2.hasOverridden or forall n in members: n.discarded == []
+  always eventually overrideEndsWait: not 2.up or 2.overriddenOn == None or 2.mayAct
+  always overriderPrevails:
+    2.hasOverridden and Replace in 2.acknowledged and 1.wishes == [] and 2.up and 2.idle
+      implies 2.replica.cluster.source != ""
+  sometimes overruled: 2.hasOverridden and 1.discarded != []
+  within rings: forall o in room: o.highest <= 7
+  assume within rings
+  expect holds, distinct 210_320
+}
+
+/// For steered walks: three nodes of which any one can be quorate, with any number of faults and changes, and an override.
+model AuthorityDeep of PairAuthority {
+  nodes members: 3 {
+    RoomPort { room: 4, quorum: 1, nodes: 3, lagging: true },
+    Controller { initial: sized(3) },
+    Console { base: sized(3) }
+  }
+  world {
+    operator Kill at members
+    operator Part(alone in { 1, 2, 3 }) at room
+    operator Tear(alone in { 1, 2, 3 }) at room
+    operator Overhear(alone in { 1, 2, 3 }) at room
+    operator BootAlone at room
+    operator Mend at room
+    operator Override at members <= 1
+    operator Command(wish in { Replace, Shutdown }) at members <= 4
+  }
+  monitors ChangesKept, NoRevival, FencedIsOff, SoundPlans
+  always aloneWithAll: true
+  always noneKeptAside: true
+  within rings: true
+}
+
+/// A folder is lost too. Quorum takes a majority here, because an empty folder that is quorate alone founds a new cluster.
+model LostFolderDeep of AuthorityDeep {
+  nodes members { RoomPort { quorum: 2 } }
+  world {
+    operator LoseDisk(blank in { true, false }) at members <= 1
+  }
 }
 
 /// The pair splits while a node shuts down, which the other may already have recorded.

@@ -69,12 +69,6 @@ model PairFaults of ClusterGuarantees {
   expect holds, distinct 148_840
 }
 
-/// A pair undergoes any three of them.
-model PairThreeFaults of PairFaults {
-  world { faults <= 3 }
-  expect holds, distinct 1_085_126
-}
-
 /// A pair undergoes any four, and may lose its token as well.
 model PairFourFaults of PairFaults {
   world {

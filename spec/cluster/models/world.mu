@@ -123,12 +123,13 @@ machine Trials {
     /// The label of the parameters that `web` runs with, and whether its agent has ever failed.
     definition: text = ""
     hasFailed: bool = false
+    /// The label of the parameters in the stored CIB.
+    configured: text = ""
   }
   state {
     doing: Job? = None
     fails: bool = false
-    /// The label of the parameters in the CIB, and in that of the latest transition.
-    configured: text = ""
+    /// The label of the parameters in the CIB of the latest transition.
     planned: text = ""
     /// The resource has died, and the cluster has not acted on it since.
     died: bool = false
@@ -152,7 +153,7 @@ machine Trials {
     act(taskPromote)
   }
   on start {
-    if active { emit Inherited(probes: { probe: false }) }
+    if active { emit Inherited(probes: { probe: outdated() }) }
   }
   on Planned(cluster) { planned := labelIn(cluster) }
   on RunAgent(job) {

@@ -25,6 +25,8 @@ message Unrivalled(ring: Ring)
 signal IsolateParent as "Part"(alone: Node)
 /// A process on the node multicasts a `Note`.
 signal SendNote as "Speak"
+/// It multicasts two in a row.
+signal SendTwoNotes
 /// The partitions merge into one ring.
 signal Reunite
 
@@ -157,7 +159,12 @@ machine SatelliteTalker {
   durable {
     said: int = 0
   }
-  on SendNote {
+  on SendNote { sendNote() }
+  on SendTwoNotes {
+    sendNote()
+    sendNote()
+  }
+  routine sendNote() {
     said := said + 1
     emit Multicast(payload: Note(said))
   }

@@ -1,8 +1,10 @@
 /// One fault for each clause of the satellites' guarantee.
 
 use satellite/parent: Parent
+use satellite/satellite: Satellite
 use satellite/models/contracts/connections: OnAnyConnection
 use satellite/models/satellite: Satellites32
+use satellite/models/wide: WideSatellite
 
 /// Each parent assigns a satellite to itself.
 mutant AssignsToItself of Parent on Satellites32 {
@@ -21,4 +23,11 @@ mutant DeliversResent of Parent on OnAnyConnection {
   change `numbered.number == k.deliveredUpTo + 1` to `numbered.number <= k.deliveredUpTo + 1`
   change `isDuplicate(get(delivered, satellite), messageId, payload)` to `false`
   caught by once
+}
+
+/// A satellite gives a new parent its waiting messages in reverse.
+mutant ResendsBackwards of Satellite on WideSatellite {
+  change `become Bound` to `become Bound
+    outbox := [outbox[i] with { payload: reverse(outbox)[i].payload } for i in indices(outbox)]`
+  caught by inOrder
 }

@@ -26,6 +26,9 @@ machine MemberHost {
     acquireAfter: duration = 2s
     /// The state folder is lost at each restart.
     wipes: bool = false
+    /// The ticket was in use under an earlier release, or another ticket of the file has this list.
+    wasInUse: bool = false
+    sibling: set<Node>? = None
   }
   durable {
     file: set<Node> = config.first
@@ -39,7 +42,10 @@ machine MemberHost {
     emit MemberStarted(
       settings: fromFile(),
       incarnation: 1_000 * starts,
-      restored: if config.wipes then Some(Agreement(version: noVersion, members: {})) else None
+      restored: if config.wipes then Some(Agreement(version: noVersion, members: {})) else None,
+      wasInUse: config.wasInUse and starts == 1,
+      sibling: if config.sibling is Some(members) then Some(listOf(members)) else None,
+      isAdded: config.sibling != None and starts > 1
     )
   }
   on EditFile(members) {

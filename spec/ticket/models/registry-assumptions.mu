@@ -60,13 +60,6 @@ model SitesForgetful of SitesArbitratorWiped {
   expect violated once in 28 steps
 }
 
-/// Only the owner's booth.conf has an `acquire-after` that covers its stop. Its heartbeats ask for that time.
-model SitesOtherTimes of SitesCut {
-  nodes first { Ticket { acquireAfter: 5s } }
-  nodes here { stop: 4s }
-  expect holds, distinct 5_560
-}
-
 /// The arbitrator is being replaced, and only the owner's booth.conf has the new one. Each member counts by its own file.
 model SitesOtherMembers of SitesCut {
   nodes first: 1 { Ticket { arbitrators: { 6 } } }

@@ -338,11 +338,11 @@ model RegistryDrift of RegistryFailsBack {
     CibWriter { timeout: 30s }
   }
   nodes second {
-    Ticket { timeout: 9s, acquireAfter: 4s, drift: 4 },
+    Ticket { renewalFreq: 1s, timeout: 9s, acquireAfter: 4s, drift: 4 },
     TicketWriter { retry: 30s, nodeRefresh: 30s },
     CibWriter { timeout: 30s }
   }
-  nodes arbitrator { Ticket { timeout: 9s, acquireAfter: 4s, drift: 4 } }
+  nodes arbitrator { Ticket { renewalFreq: 1s, timeout: 9s, acquireAfter: 4s, drift: 4 } }
   world {
     clocks timed, tick 1s, drift 1 in 4
     schedule {
@@ -356,7 +356,7 @@ model RegistryDrift of RegistryFailsBack {
   within early:
     (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
       and forall m in second: m.Ticket.term <= 1
-  expect holds, distinct 1_339_131
+  expect holds, distinct 1_397_679
 }
 
 /// The owner's messages arrive, but it receives none. booth never fails over in that case.

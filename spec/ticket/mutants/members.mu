@@ -4,6 +4,7 @@ use ticket/ticket: Ticket
 use ticket/members/registry-members: RegistryMembers
 use ticket/models/late-messages: LateAcrossRestart, LateAfterRevoke
 use ticket/models/members: MembersAdded, MembersDisputed, MembersLeaseRaces, SuccessorDies
+use ticket/models/wide: WideTicket
 
 /// A late heartbeat or update lowers the stored term, from which a restart takes the term of the promise. A late release or revoke then
 /// ends that promise.
@@ -53,4 +54,10 @@ mutant IgnoresEarlierBallot of RegistryMembers on MembersDisputed {
 mutant CountsOldStatements of RegistryMembers on SuccessorDies {
   change `and hasMajority(ballot, facts)` to ``
   caught by keepsMajority
+}
+
+/// A promise covers the time to stop of the member's own file, and not that of the owner's.
+mutant PromisesOwnTimes of Ticket on WideTicket {
+  change `max(left(expires), validFor + margin)` to `max(left(expires), validFor + config.acquireAfter)`
+  caught by once
 }

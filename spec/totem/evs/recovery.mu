@@ -11,14 +11,7 @@ part of Evs {
 
   /// If a member of the transitional configuration lacks messages, queues all old messages above the lowest aru for retransmission.
   routine enterRecovery(c: CommitToken) {
-    // These three variables belong to both Commit and Recovery, so `become` keeps them and the copies change nothing.
-    let savedAru = oldAru
-    let savedHigh = oldHigh
-    let hadReceived = received
     become Recovery
-    oldAru := savedAru
-    oldHigh := savedHigh
-    received := hadReceived
     joining := c.members
     entries := c.entries
     let ours = { n: e for n, e in { joining[i]: entries[i] for i in indices(entries) } where n in moved() }

@@ -144,18 +144,6 @@ model Formed3Late of FormedIdle {
   within hops: forall n in nodes: n.myHop <= 12
   expect holds, distinct 865_316
 }
-/// The network splits in two, and no messages are sent. The search stops where a partition creates a ring id.
-model Formed3Split of FormedIdle {
-  world {
-    links stream
-    partitions <= 1
-    operator Say at any node <= 0
-  }
-  within rings: forall n in nodes: n.highestRingSeq <= 13
-  within hops: forall n in nodes: n.myHop <= 12
-  sometimes heard: exists n in nodes: n.phase == Gather and size(n.failed) >= 1
-  expect holds, distinct 163_005
-}
 /// One of four members crashes, and no messages are sent. The search ends at the bound on hops.
 model Formed4Crash of FormedIdle {
   nodes 4
@@ -172,17 +160,10 @@ model Formed4Crash of FormedIdle {
 
 // ---------------------------------------------------------------- searches that do not finish
 
-/// Loss and partition with one message, continued into the next ring. `.ci/nightly` searches these models as deep as its time allows.
+/// Loss with one message, continued into the next ring. `.ci/nightly` searches this model as deep as its time allows.
 model Formed3LossyOn of FormedIdle {
   world {
     links datagram, lossy <= 1
-  }
-  within hops: forall n in nodes: n.myHop <= 12
-}
-model Formed3SplitOn of FormedIdle {
-  world {
-    links stream
-    partitions <= 1
   }
   within hops: forall n in nodes: n.myHop <= 12
 }

@@ -3,6 +3,7 @@
 use totem/evs: Evs
 use totem/properties/deadlines: FormsAlone
 use totem/models/evs-timed: Forms1Killed, Forms2, RecoversSafe2
+use totem/models/wide: WideRing
 
 /// The ring's sequence number is not stored, so a restarted node uses it again.
 mutant RingSeqNotStored of Evs on Forms1Killed {
@@ -26,4 +27,10 @@ mutant DeliversOnlyAfterGaps of Evs on RecoversSafe2 {
 mutant WaitsForItself of Evs on FormsAlone {
   change `when self == min(candidates())` to `when self == min(proc)`
   caught by ringForms
+}
+
+/// A member does not pass on the old messages of a node that has left.
+mutant RecoversOnlyOwn of Evs on WideRing {
+  change `where s > low and s <= oldHigh]` to `where s > low and s <= oldHigh and m.from == self]`
+  caught by atomic
 }
