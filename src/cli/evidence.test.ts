@@ -210,3 +210,37 @@ test('mutate --weak lists the mutants that never have another value', async () =
   ])
   expect((await run('mutate', 'Tank', '--weak')).stdout).toMatch(/^weak mutation .*never another value.*drop-emit/s)
 })
+
+test('mutate --weak sees the effects of a routine, an error that is attempted, and a requirement', async () => {
+  const { run } = project({
+    'spec/saver.mu': `signal Go
+fn look(m: map<int, int>): int {
+  var found = 0
+  found := m[5]
+  return found
+}
+fn both(m: map<int, int>): bool = m[5] > 0 and size(m) > 0
+machine Saver {
+  config { top: int = 2 }
+  require config.top <= 5 else "too high"
+  state { failed: bool = false  saved: bool = false  lacks: bool = false }
+  routine save(): bool {
+    saved := true
+    return false
+  }
+  on Go {
+    failed := save()
+    lacks := attempt(look({ 1: 1 })) == None and attempt(both({ 1: 1 })) == None
+  }
+}
+stack Savers = Saver
+model Saves { nodes 1 of Savers  world { operator Go at 1 }  always agree: 1.saved == 1.lacks }
+`,
+  })
+  const { weak } = JSON.parse((await run('mutate', 'Saver', '--weak', '--json')).stdout)
+  const reach = Object.fromEntries(weak.map(one => [one.from, one.reach]))
+  for (const text of ['failed := save()', 'found := m[5]', 'm[5] > 0']) expect(reach[text]).toBe('under a property')
+  expect(reach['<=']).toBe('never')
+  expect((await run('mutate', 'Saver', '--model', 'Nope')).stderr).toContain('unknown model Nope')
+  expect((await run('mutate', 'Saver', '--model', 'Fills')).stderr).toContain('is in no model that --model names')
+})

@@ -1,7 +1,7 @@
 // Weak mutation. Beside the original code, these probes compute what a mutant would, and note whether that has ever been another value.
 
 import type { Span } from '../core/diagnostic.ts'
-import { expressionsIn, partsOf, statementsIn, within } from '../lang/interpret/walk.ts'
+import { expressionsIn, partsOf, routineCalledBy, statementsIn, within } from '../lang/interpret/walk.ts'
 import type { Operator } from '../lang/mutants.ts'
 import type { TBlock, TExpr, TModule, TOp, TStmt } from '../lang/typed.ts'
 
@@ -43,6 +43,8 @@ export class Differences {
       if ('block' in body) this.#addBlock(body.block)
       else this.#addExpressions([...within(body.expr)])
     for (const { body } of module.machines.flatMap(one => [...one.handlers, ...one.routines])) this.#addBlock(body)
+    for (const { condition } of module.machines.flatMap(one => one.requires))
+      this.#addExpressions([...within(condition)])
   }
 
   #add(operator: Operator, { file = this.#file, start, end }: Span): number {
@@ -52,7 +54,8 @@ export class Differences {
   #addBlock(block: TBlock): void {
     for (const stmt of statementsIn(block)) {
       const operator = writes[stmt.kind]
-      if (operator) this.counterOf.set(stmt, this.#add(operator, stmt.span))
+      // A routine has effects besides its result, so its call counts whenever it runs.
+      if (operator && !routineCalledBy(stmt)) this.counterOf.set(stmt, this.#add(operator, stmt.span))
       if (stmt.kind === 'when')
         this.#addAlternative(stmt.condition, 'drop-guard', stmt.span, truth(stmt.condition, true))
     }

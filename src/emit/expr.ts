@@ -30,7 +30,12 @@ function withAlternatives(expr: TExpr, original: Code, body: Body): Code {
   const { file } = body
   return (file.differences?.alternativesOf.get(expr) ?? []).reduce((code, { counter, expr: other }) => {
     const name = file.useFrom(probeLibrary(file.module.name), '$differs')
-    return calling(name, String(counter), code.doc, ['() => ', file.unprobed(() => emitExpr(other, body).doc)])
+    return calling(
+      name,
+      String(counter),
+      ['() => ', code.doc],
+      ['() => ', file.unprobed(() => emitExpr(other, body).doc)],
+    )
   }, original)
 }
 

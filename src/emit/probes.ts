@@ -121,7 +121,7 @@ export function probesOf(module: TModule): Probes {
   return known.get(module) as Probes
 }
 
-/** The library from which a module imports `$probe(counter, value)` and `$differs(counter, value, other)`. Both return the value. */
+/** The library from which a module imports `$probe(counter, value)` and `$differs(counter, original, mutant)`, which return the original value. */
 export function probeLibrary(module: string): string {
   return `probes:${module}`
 }

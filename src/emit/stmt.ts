@@ -34,7 +34,8 @@ function watchingTarget(stmt: TStmt, code: Doc[], body: Body): Doc[] {
   const written = stmt.kind === 'assign' ? stmt.target : { field: stmt.kind === 'become' ? 'phase' : 'armed' }
   const target = 'field' in written ? `${body.part('state')}.${written.field}` : body.local(written.slot)
   const [before, name] = [body.free('before'), file.useFrom(probeLibrary(file.module.name), '$differs')]
-  return [`const ${before} = ${target}`, ...code, `${name}(${counter}, ${target}, () => ${before})`]
+  const after = block([...code, `return ${target}`])
+  return [`const ${before} = ${target}`, [`${name}(${counter}, () => `, after, `, () => ${before})`]]
 }
 
 /** Emits a condition. If it has a coverage site, `x.asked` records its value. */

@@ -19,7 +19,7 @@ interface Measuring {
 }
 
 /** Changes with the numbering of the probes, which a cached observation refers to. */
-const probeLayout = 2
+const probeLayout = 3
 
 export function digestOf(parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16)

@@ -1,5 +1,6 @@
 import { produce } from 'immer'
 import { match, P } from 'ts-pattern'
+import { attempt } from '../core/attempt.ts'
 import { external } from '../core/external.ts'
 import type { AnyMachine } from '../core/machine.ts'
 import { compare } from '../core/value.ts'
@@ -80,18 +81,24 @@ export class Instrumented {
     }
   }
 
-  #comparing(module: string, size: number): (counter: number, value: unknown, other: () => unknown) => unknown {
+  #comparing(
+    module: string,
+    size: number,
+  ): (counter: number, original: () => unknown, mutant: () => unknown) => unknown {
     const differed = new Uint8Array(size)
     this.#differed?.set(module, differed)
-    return (counter, value, other) => {
-      if (differed[counter] !== 0 || this.#isAside) return value
-      this.#isAside = true
+    return (counter, original, mutant) => {
+      if (differed[counter] !== 0 || this.#isAside) return original()
+      let value: unknown
       try {
-        differed[counter] = Number(compare(other(), value) !== 0)
-      } catch {
-        // The mutant would halt here, since it evaluates what the original does not.
+        value = original()
+      } catch (error) {
+        // The mutant may not evaluate what has failed here.
         differed[counter] = 1
+        throw error
       }
+      this.#isAside = true
+      if (attempt(() => compare(mutant(), value)) !== 0) differed[counter] = 1
       this.#isAside = false
       return value
     }

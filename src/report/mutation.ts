@@ -27,7 +27,7 @@ interface NamedMutant {
 export function reachText(all: readonly Reached[], ink: Colours = plain): string {
   const share = (some: readonly Reached[]): string => {
     const reached = some.filter(one => one.reach === 'under a property').length
-    return `${reached} of ${some.length} (${Math.floor((100 * reached) / Math.max(1, some.length))} %)`
+    return `${reached} of ${some.length} (${((100 * reached) / Math.max(1, some.length)).toFixed(0)} %)`
   }
   const those = (reach: Reached['reach']): Reached[] => all.filter(one => one.reach === reach)
   return `${[
@@ -73,7 +73,7 @@ export function mutationText(results: readonly Outcome[], named: readonly NamedM
 function listed(title: string, found: readonly Pick<Outcome, 'mutant'>[], ink: Colours): string[] {
   if (found.length === 0) return []
   const line = ({ mutant }: Pick<Outcome, 'mutant'>): string =>
-    `  ${mutant.file}:${mutant.span.line}: ${mutant.operator}: ${changeText(mutant)}`
+    `  ${mutant.file}:${mutant.span.line}:${mutant.span.column}: ${mutant.operator}: ${changeText(mutant)}`
   return [ink.bold(title), ...found.flatMap(one => wrapped(line(one), 6))]
 }
 

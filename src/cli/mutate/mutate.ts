@@ -117,11 +117,19 @@ async function mutate(given: readonly string[], options: MutateOptions, leader?:
   const ledger = readLedger(ledgerFile)
   if (typeof ledger === 'string') return refuse(`${ledgerFile}: ${ledger}`)
   const { model, cache, maxStates = options.weak ? undefined : defaultMaxStates } = options
+  const unknownModel = model?.find(
+    name =>
+      !modelsOf(program)
+        .values()
+        .some(one => one.name === name),
+  )
+  if (unknownModel !== undefined) return refuse(`unknown model ${unknownModel}`)
+  const among = model?.length ? ' that --model names' : maxStates ? ` of at most ${maxStates} states` : ''
   const [reached, results]: [Reached[], Outcome[]] = [[], []]
   for (const [i, subject] of subjects.entries()) {
     const trial = { sources: specs.sources, subject: [...new Set(given)][i] as string, ledger, model, cache, maxStates }
     if (checksFor(program, trial).every(one => one.kind === 'scenario'))
-      return refuse(`${subject.name} is in no model${maxStates === undefined ? '' : ` of at most ${maxStates} states`}`)
+      return refuse(`${subject.name} is in no model${among}`)
     if (isEnding()) break
     const all = mutantsOfSubject(subject, specs.sources).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),
