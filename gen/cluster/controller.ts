@@ -359,6 +359,7 @@ import {
   withNodeHistory,
 } from '../cluster/peers.ts'
 import { type PlanInput, type TransitionPlan, planTransition } from '../cluster/planner.ts'
+import { affectsPlan } from '../cluster/planner/attribute-reads.ts'
 import { barredWithoutPlan, fallbackSteps, isVacating } from '../cluster/planner/fallback.ts'
 import { isHeldByDeleted } from '../cluster/planner/former-order.ts'
 import { pauseOn } from '../cluster/planner/promotions.ts'
@@ -372,6 +373,7 @@ import {
   replansAtStep,
 } from '../cluster/planner/replanning.ts'
 import { rivalsIn } from '../cluster/planner/rivals.ts'
+import { plansForAnyAttribute } from '../cluster/previous-release.ts'
 import {
   type StepIndex,
   StepIndexShape,
@@ -718,6 +720,8 @@ export interface ControllerState {
   readonly knowledge: SortedMap<NodeId, Knowledge>
   /** Replicated. What `cluster/authority` says of this ring. */
   readonly ringVerdict: RingVerdict
+  /** Replicated. Any change of an attribute causes a plan on this ring. */
+  readonly plansAlways: boolean
   /**
    * Local. The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
    */
@@ -927,6 +931,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     reports: emptyMap<NodeId, MemberStatus>(),
     knowledge: emptyMap<NodeId, Knowledge>(),
     ringVerdict: unchallenged,
+    plansAlways: false,
     quorate: false,
     fresh: true,
     since: 0,
@@ -1005,6 +1010,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     reports: state.reports,
     knowledge: state.knowledge,
     ringVerdict: state.ringVerdict,
+    plansAlways: state.plansAlways,
     quorate: state.quorate,
     fresh: state.fresh,
     since: state.since,
@@ -1339,16 +1345,17 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  * has satellites, the report waits until all members track them (`SatellitesSupported`).
  * (spec/cluster/controller/status-exchange.mu)
  */
-function onSynchronized(x: ControllerWork, { cluster, changed, verdict }: Synchronized): void {
+function onSynchronized(x: ControllerWork, { cluster, changed, verdict, protocol }: Synchronized): void {
   const { state } = x
-  state.ringVerdict = x.wrote(347, verdict)
+  state.plansAlways = x.wrote(347, plansForAnyAttribute(protocol))
+  state.ringVerdict = x.wrote(348, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(348, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(349, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1361,12 +1368,12 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(349, now !== state.quorate)) return x.refuse(349) // the value is unchanged
-  state.quorate = x.wrote(350, now)
-  if (x.asked(351, has(keysOf(state.reports), self))) {
+  if (!x.asked(350, now !== state.quorate)) return x.refuse(350) // the value is unchanged
+  state.quorate = x.wrote(351, now)
+  if (x.asked(352, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
-  if (x.asked(352, !now)) {
+  if (x.asked(353, !now)) {
     reviewActivations(x)
   }
 }
@@ -1376,9 +1383,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    353,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:247:18'),
-  )) return x.refuse(353)
+    354,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:251:18'),
+  )) return x.refuse(354)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1386,11 +1393,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(354, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(354)
-  state.unsavedSighting = x.wrote(355, null)
-  if (x.asked(356, state.reportAwaitsSave)) {
+  if (!x.asked(355, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(355)
+  state.unsavedSighting = x.wrote(356, null)
+  if (x.asked(357, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(357, state.quorumAwaitsSave)) {
+  } else if (x.asked(358, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1398,8 +1405,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(358, !established)) {
-    state.seen = x.wrote(359, emptyMap<NodeId, number>())
+  if (x.asked(359, !established)) {
+    state.seen = x.wrote(360, emptyMap<NodeId, number>())
   }
 }
 
@@ -1410,11 +1417,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    360,
+    361,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    361,
+    362,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1422,7 +1429,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(362, true)
+  state.mayBeOutdated = x.wrote(363, true)
 }
 
 /**
@@ -1433,50 +1440,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(363, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(364, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(364, same(theirs2, state.ring))) {
+      if (x.asked(365, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(365, has(keysOf(state.reports), from2))) {
+      if (x.asked(366, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(366, has(keysOf(state.reports), from2))) {
+      if (x.asked(367, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(367, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(368, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(368, same(theirs3, state.ring))) {
+      if (x.asked(369, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(369, same(theirs4, state.ring))) {
-        if (x.asked(370, fencer === self)) {
+      if (x.asked(370, same(theirs4, state.ring))) {
+        if (x.asked(371, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1484,7 +1491,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(371, has(keysOf(state.reports), from2))) {
+      if (x.asked(372, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1512,27 +1519,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(372, done2)) {
+      if (x.asked(373, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(373, holdsUpDeadMan(x, node2))) {
+      if (x.asked(374, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(374, done3)) {
+      if (x.asked(375, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(375, !state.unfencingFailed)) {
+      if (x.asked(376, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1544,7 +1551,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(376, has(keysOf(state.reports), from2))) {
+      if (x.asked(377, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1552,15 +1559,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(377, same(theirs, state.ring))) {
+      if (x.asked(378, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(378, same(theirs2, state.ring))) {
-        if (x.asked(379, fencer === self)) {
+      if (x.asked(379, same(theirs2, state.ring))) {
+        if (x.asked(380, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1568,7 +1575,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(380, has(keysOf(state.reports), from2))) {
+      if (x.asked(381, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1580,14 +1587,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(381, same(theirs3, state.ring))) {
+      if (x.asked(382, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(382, same(theirs4, state.ring))) {
+      if (x.asked(383, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1598,7 +1605,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(383, same(theirs5, state.ring))) {
+      if (x.asked(384, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1625,14 +1632,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(384, probes)
-  state.survived = x.wrote(385, sameBoot)
+  state.inherited = x.wrote(385, probes)
+  state.survived = x.wrote(386, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(386, true)
+  state.resetUnproven = x.wrote(387, true)
   doubtOwnRoles(x)
 }
 
@@ -1650,12 +1657,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    387,
+    388,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(387)
-  state.own = x.wrote(388, afterResult(x, state.own, job, ending))
+  )) return x.refuse(388)
+  state.own = x.wrote(389, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1665,32 +1672,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(389, done2 && action !== 'on')) {
-    state.fenced = x.wrote(390, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(390, done2 && action !== 'on')) {
+    state.fenced = x.wrote(391, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(391, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(392, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(392, has(state.rebooting, node) && has(state.members, node))) return x.refuse(392)
+  if (!x.asked(393, has(state.rebooting, node) && has(state.members, node))) return x.refuse(393)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(393, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(394, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(394, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(395, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1720,25 +1727,25 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(395, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(396, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:32:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:33:9'),
         )
         break matched
       }
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(396, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
-        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:35:9'), entry)
+      if (x.asked(397, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:36:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(397, !has(online(x), node3))) {
+      if (x.asked(398, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1750,14 +1757,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(398, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(399, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(399, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(400, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1777,7 +1784,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(400, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(401, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1788,16 +1795,16 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
   const hasChanged = !same(tickets, state.replica.cluster.cib.tickets) || !same(unsure, state.doubtedTickets)
-  state.doubtedTickets = x.wrote(401, unsure)
-  if (x.asked(402, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(402, unsure)
+  if (x.asked(403, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
   forgetLapses(x, without(state.lapsed, keysOf(tickets)))
-  if (x.asked(403, hasChanged)) {
+  if (x.asked(404, hasChanged)) {
     reviewActivations(x)
   }
-  if (x.asked(404, state.phase === 'Acting')) {
+  if (x.asked(405, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1805,11 +1812,15 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(405, !same(written, state.attributes))) return x.refuse(405) // nothing has changed
+  if (!x.asked(406, !same(written, state.attributes))) return x.refuse(406) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(406, written)
+  state.attributes = x.wrote(407, written)
   // the first transition on this ring will use them
-  if (!x.asked(407, state.phase === 'Acting')) return x.refuse(407)
+  if (!x.asked(408, state.phase === 'Acting')) return x.refuse(408)
+  if (x.asked(409, !state.plansAlways && !affectsPlan(state.replica.cluster.cib, before2, written))) {
+    countEvent(x)
+    return
+  }
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1848,7 +1859,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(408, true)
+  state.held = x.wrote(410, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1859,13 +1870,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(409, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(409)
+  if (!x.asked(411, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(411)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      410,
+      412,
       hostOf(
         valueAt(
           state.steps,
@@ -1878,7 +1889,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(411, true)
+  state.held = x.wrote(413, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1901,12 +1912,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(412, state.held || !same(without2, state.unheard))) return x.refuse(412)
-  if (x.asked(413, !same(without2, state.unheard))) {
+  if (!x.asked(414, state.held || !same(without2, state.unheard))) return x.refuse(414)
+  if (x.asked(415, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(414, false)
-  state.unheard = x.wrote(415, without2)
+  state.held = x.wrote(416, false)
+  state.unheard = x.wrote(417, without2)
   afterEvent(x)
 }
 
@@ -1914,7 +1925,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(416, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(416)
+  if (!x.asked(418, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(418)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:31:5'),
@@ -1927,7 +1938,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(417, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(419, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1940,7 +1951,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(418, id === shutdownBarrierId)) return x.refuse(418) // the answer is for the runtime
+  if (!x.asked(420, id === shutdownBarrierId)) return x.refuse(420) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1948,7 +1959,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(419, state.phase === 'Acting')) {
+  if (x.asked(421, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1957,12 +1968,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(420, state.phase === 'Acting' && self === senior(x))) return x.refuse(420)
+  if (!x.asked(422, state.phase === 'Acting' && self === senior(x))) return x.refuse(422)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    421,
+    423,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1971,15 +1982,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(422, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(424, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    423,
+    425,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(423)
+  )) return x.refuse(425)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2012,21 +2023,21 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(424, sendsTicks(x))) return x.refuse(424) // another member keeps the time
+  if (!x.asked(426, sendsTicks(x))) return x.refuse(426) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(425, state.phase === 'Acting')) return x.refuse(425) // a new ring gets a transition anyway
+  if (!x.asked(427, state.phase === 'Acting')) return x.refuse(427) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/withdrawals.mu */
 function onLeasesLapsed(x: ControllerWork, { tickets }: LeasesLapsed): void {
   const { state } = x
-  state.lapsed = x.wrote(426, union(state.lapsed, tickets))
+  state.lapsed = x.wrote(428, union(state.lapsed, tickets))
   reviewActivations(x)
 }
 
@@ -2039,14 +2050,14 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
   for (const job of jobs.items) {
     const command = RunOperation$({ kind: 'Runs', host: place(x) ?? -1, job })
     if (x.asked(
-      427,
+      429,
       !same(withoutPendingOperation(state.own, job), state.own) ||
         state.phase === 'Acting' && has(state.index.flying, command),
     )) {
       x.emit(RenewRing$({ kind: 'RenewRing' }))
     }
     dropOwnPending(x, job)
-    if (x.asked(428, size(outcomesOf(state.own, job)) === 0)) {
+    if (x.asked(430, size(outcomesOf(state.own, job)) === 0)) {
       execute(x, jobFor(historyOf(state.own, job), taskMonitor, defaultOperationTimeout), null, -1)
     }
   }
@@ -2055,9 +2066,9 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(429, size(instances) !== 0)) return x.refuse(429) // nothing was left active
+  if (!x.asked(431, size(instances) !== 0)) return x.refuse(431) // nothing was left active
   state.roles = x.wrote(
-    430,
+    432,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2065,7 +2076,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(431, state.dissenter !== null)) {
+  if (x.asked(433, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2073,9 +2084,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(432, 'PatientPlan')
+  state.delayedPlan = x.wrote(434, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(433, usesTickets || afterHalt)) {
+  if (x.asked(435, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2084,9 +2095,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(434, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(436, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(435, usesTickets)) {
+  } else if (x.asked(437, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2094,17 +2105,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(436, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(437, null)
+  if (x.asked(438, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(439, null)
   }
-  state.delayedPlan = x.wrote(438, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(440, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(439, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(441, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2122,14 +2133,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(440, 'HungPlan')
+  state.abandonedFor = x.wrote(442, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(441, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(443, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2301,19 +2312,19 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:99:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:103:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:103:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:101:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:101:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:59'))),
         ),
       ] as const
     ),
@@ -2365,7 +2376,7 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:144:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:48'), { quorate: now }),
     ),
   )
 }
@@ -2378,10 +2389,10 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:146:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:150:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:146:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:150:38').own,
           job,
           ending,
         ),
@@ -2398,12 +2409,12 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2418,10 +2429,10 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:150:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:150:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:154:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:154:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:150:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:154:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2442,9 +2453,9 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:154:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:158:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:154:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:158:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2462,7 +2473,7 @@ function noteProbed(x: ControllerWork, h: number, job: Job): void {
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:160:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:164:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2486,9 +2497,9 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:172:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:172:51').own),
             true,
           ),
         }),
@@ -2498,15 +2509,15 @@ function admitSurvivors(x: ControllerWork): void {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:177:18').unprobed.items) {
       state.reports = x.wrote(
         35,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:174:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:178:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:174:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:178:48').own,
               job,
             ),
           }),
@@ -2521,7 +2532,7 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:177:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2544,17 +2555,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(40, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:198:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:198:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:202:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:202:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:199:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:203:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:199:9',
+          'spec/cluster/controller/status-exchange.mu:203:9',
         ),
       })
     } else {
@@ -2563,18 +2574,18 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:201:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:205:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:201:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:205:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:201:9',
+          'spec/cluster/controller/status-exchange.mu:205:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:204:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:208:78'))
     ).map(([n2, h2]) => n2),
   )
   if (x.asked(41, size(down) !== 0)) {
@@ -2587,14 +2598,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:208:16',
+      'spec/cluster/controller/status-exchange.mu:212:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:210:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:214:51'),
     ),
   })
   beginReplica(x, cib)
@@ -3354,7 +3365,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:108:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       noteProbed(x, h, job)
@@ -3390,22 +3401,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       150,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:140:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:145:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:141:36'),
-        'spec/cluster/controller/requests.mu:141:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:146:36'),
+        'spec/cluster/controller/requests.mu:146:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:143:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:148:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:142:9',
+          'spec/cluster/controller/requests.mu:147:9',
         ),
       })
     } else if (x.asked(151, has(keysOf(state.reports), n))) {
@@ -3414,10 +3425,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:147:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:147:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:152:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:152:48').own,
           ),
-          'spec/cluster/controller/requests.mu:147:9',
+          'spec/cluster/controller/requests.mu:152:9',
         ),
       })
     }
@@ -3430,7 +3441,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:152:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:157:50')] as const
           ),
         ),
       ),
@@ -5093,8 +5104,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:123:24'),
-    'spec/cluster/controller/requests.mu:123:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:128:24'),
+    'spec/cluster/controller/requests.mu:128:7',
   ).name !==
     name2 &&
     !has(online(x), node) &&
@@ -5416,45 +5427,45 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 92, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 8, text: 'known.neverQuorate' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 8, text: 'not known.canPlan' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'members subset keys(reports)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 8, text: 'node != from' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 169, column: 10, text: 'n == self' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 12, text: 'n == self' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'become Acting', field: 'phase' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'tracksSurvivors()' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 197, column: 10, text: 'n in members' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 8, text: 'down != {}' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 8, text: 'awaitingNodes' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 219, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 238, column: 8, text: 'quorum()' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 254, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 255, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'known.neverQuorate' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 8, text: 'not known.canPlan' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'members subset keys(reports)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 8, text: 'node != from' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 10, text: 'n == self' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 12, text: 'n == self' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 5, text: 'become Acting', field: 'phase' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 197, column: 8, text: 'tracksSurvivors()' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 201, column: 10, text: 'n in members' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 8, text: 'down != {}' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 219, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 220, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 220, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 242, column: 8, text: 'quorum()' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 258, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 259, column: 5, text: 'fresh := false', field: 'fresh' },
   /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5553,11 +5564,11 @@ const sites: readonly Site[] = [
   /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
   /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
   /* 147 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'not quorate' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 101, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 17, text: 'n in keys(reports)' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 151, column: 8, text: 'given.hosts != before.hosts' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 105, column: 8, text: 'not quorate' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 106, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 151, column: 17, text: 'n in keys(reports)' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 156, column: 8, text: 'given.hosts != before.hosts' },
   /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -5749,104 +5760,106 @@ const sites: readonly Site[] = [
   /* 341 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
   /* 342 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 58, column: 5, text: 'members := {}', field: 'members' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'members := all', field: 'members' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 348 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 349 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 351 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'self in keys(reports)' },
-  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 187, column: 8, text: 'not now' },
-  /* 353 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 247, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 363 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
-  /* 364 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
-  /* 365 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
-  /* 366 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
-  /* 367 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
-  /* 368 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 369 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
-  /* 370 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
-  /* 371 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
-  /* 372 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
-  /* 373 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 374 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
-  /* 375 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
-  /* 376 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
-  /* 377 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 378 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
-  /* 379 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
-  /* 380 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
-  /* 381 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
-  /* 382 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
-  /* 383 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 389 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
-  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 395 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 396 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 397 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node not in online()' },
-  /* 398 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 47, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 66, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 67, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 72, column: 8, text: 'hasChanged' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'phase == Acting' },
-  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 77, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 80, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
-  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
-  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 430 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 438 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'members := {}', field: 'members' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'members := all', field: 'members' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'plansAlways := plansForAnyAttribute(protocol)', field: 'plansAlways' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 349 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 350 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 8, text: 'self in keys(reports)' },
+  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'not now' },
+  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 364 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
+  /* 365 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
+  /* 366 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
+  /* 367 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
+  /* 368 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
+  /* 369 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 370 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
+  /* 371 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
+  /* 372 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
+  /* 373 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
+  /* 374 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 375 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
+  /* 376 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
+  /* 377 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
+  /* 378 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 379 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
+  /* 380 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
+  /* 381 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
+  /* 382 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
+  /* 383 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
+  /* 384 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 388 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 390 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 393 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 396 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 397 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 398 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node not in online()' },
+  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 42, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 48, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 67, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'hasChanged' },
+  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not plansAlways and not affectsPlan(replica.cluster.cib, before, written)' },
+  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
+  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
+  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
+  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 439 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5859,6 +5872,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
     { name: 'knowledge', shape: { kind: 'map', key: { kind: 'node' }, of: KnowledgeShape }, durable: false },
     { name: 'ringVerdict', shape: RingVerdictShape, durable: false },
+    { name: 'plansAlways', shape: { kind: 'bool' }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },
@@ -6079,7 +6093,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   name: 'Controller',
   module: 'cluster/controller',
   hash: $hashes['cluster/controller.Controller'],
-  imports: '4b128f718183a49d',
+  imports: '7f27c5b48a2b7fc8',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

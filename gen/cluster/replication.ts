@@ -453,7 +453,7 @@ const EpochsDropped$ = maker<EpochsDropped>('kind', 'after', 'through')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
-const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict')
+const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict', 'protocol')
 const HeirsChanged$ = maker<HeirsChanged>('kind', 'heirs', 'revision')
 const Claim$ = maker<Claim>('hasState', 'isWitness', 'heirs', 'tally', 'overriddenOn')
 const Claimed$ = maker<ControllerMessage>('kind', 'ring', 'claim')
@@ -2103,7 +2103,13 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
     : redefined(before2, given2)
-  x.emit(Synchronized$({ kind: 'Synchronized', cluster, changed, verdict: state.ringVerdict }))
+  x.emit(Synchronized$({
+    kind: 'Synchronized',
+    cluster,
+    changed,
+    verdict: state.ringVerdict,
+    protocol: state.protocol,
+  }))
 }
 
 /** spec/cluster/replication/adoption.mu */

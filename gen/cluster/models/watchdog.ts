@@ -192,7 +192,7 @@ const Departing$ = maker<Departing>('kind', 'vacant')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict')
+const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict', 'protocol')
 const MemberStatus$ = maker<MemberStatus>(
   'quorate',
   'fresh',
@@ -385,6 +385,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     cluster: withTimeout(config.all, config.timeout),
     changed: emptySet<string>(),
     verdict: unchallenged,
+    protocol: 12,
   }))
   const report = MemberStatus$({
     quorate: true,

@@ -22,7 +22,8 @@ import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
 
 /**
  * When to plan again. `cluster/planner` gives the reasons that are known in advance. The functions here give those that arise while the
- * steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
+ * steps run. A change of the membership, the configuration or the tickets always causes a new plan, and so does one of an attribute
+ * that the scheduler may read.
  */
 
 export type Replan =

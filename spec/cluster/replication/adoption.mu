@@ -60,7 +60,7 @@ part of Replicator {
     var cluster = effective(now)
     if not ringVerdict.hasNewest { cluster.cib := heedingQuorum(cluster.cib) }
     let changed = if foreign then { r.name for r in before.cluster.cib.resources } else redefined(before, given)
-    emit Synchronized(cluster, changed, verdict: ringVerdict)
+    emit Synchronized(cluster, changed, verdict: ringVerdict, protocol)
   }
   routine preserve(loser: Configuration) { discarded := take([loser] + discarded, mostDiscarded) }
 }

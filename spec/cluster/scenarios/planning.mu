@@ -6,7 +6,7 @@ use policy/state: stopped
 use cluster/authority: unchallenged
 use cluster/attribute-values: AttributeValue
 use cluster/cleanup: CleanupRequest
-use cluster/messages: Announce, CancelRecurring, Cluster, CommandSatellite, Execute
+use cluster/messages: Announce, CancelRecurring, Cluster, CommandSatellite, Execute, Planned
 use cluster/migration: continuations
 use cluster/steps: Step
 use cluster/models/cibs: monitored, promotable, set, sized, value
@@ -106,6 +106,21 @@ scenario "an agent's health attribute stops a resource, which is then watched as
   run AttributesChanged({ 1: { "#health-disk": AttributeValue("red", value("red", None, None), health: true) } }) at 1
   settle for 1s
   expect 1.stops == ["web"] and [e.job for e in emitted(Execute)] == [watching() with { expected: exitNotRunning }]
+}
+
+scenario "an attribute that nothing reads causes no plan, unless a member has release 0.7.0" on ScriptedController {
+  run Regular(firstRing, { 1 }) at 1
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Synchronized(sized(1), {}, unchallenged) at 1
+  settle for 1s
+  run AttributesChanged({ 1: { "lag": AttributeValue("1", value("1", None, None)) } }) at 1
+  expect emitted(Planned) == []
+  run Regular(nextRing, { 1 }) at 1
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Synchronized(sized(1), {}, unchallenged, protocol: 11) at 1
+  settle for 1s
+  run AttributesChanged({ 1: { "lag": AttributeValue("2", value("2", None, None)) } }) at 1
+  expect size(emitted(Planned)) == 1
 }
 
 scenario "the pause before another promotion ends with a new transition or ring" on ScriptedController with {
