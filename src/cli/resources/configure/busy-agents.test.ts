@@ -25,6 +25,20 @@ test("the values of agents do not push an operator's change out of the history",
   expect(await exported()).not.toContain('priority')
 })
 
+test('attributes that wait together share an epoch, and a wrong one fails alone', async () => {
+  const set = (name: string, host = 'alpha') =>
+    node().resources.requests['cib-attribute'](
+      { do: 'cib-attribute', section: 'nodes', node: host, name, value: '1' },
+      0,
+    )
+  const epoch = async () => JSON.parse(await done('cib history --json')).epoch
+  expect(await Promise.all(['a', 'b', 'c', 'd'].map(name => set(name)))).toMatchObject(Array(4).fill({ done: true }))
+  expect(await epoch()).toBe(1)
+  const answers = await Promise.all([set('e'), set('f', 'absent'), set('g')])
+  expect(answers).toMatchObject([{ done: true }, { code: 'not-found' }, { done: true }])
+  expect((await exported()).match(/name="[a-g]"/g)).toHaveLength(6)
+})
+
 test.each([
   ['an agent has written a node attribute', () => score(1), undefined],
   ['an agent has written on another resource', () => tool('crm_resource -r db -p seen -v 1', 'db'), undefined],

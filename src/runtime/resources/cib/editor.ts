@@ -20,6 +20,7 @@ import { slowMembersMs } from '../patience.ts'
 import type { CostCheck } from '../planning/plan-cost.ts'
 import { listedSatellites, namedSatellites } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
+import { editQueue, type Queued } from './edit-queue.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { passGuards, type Strictness } from './guards.ts'
 import { reloadsBetween } from './reloads.ts'
@@ -40,7 +41,7 @@ export type Preview = {
   readonly reloads: readonly string[]
 }
 
-export interface EditRequest extends Strictness {
+export interface EditRequest extends Strictness, Queued {
   /** For the history and the log, so without values that may be secret. */
   readonly summary: string
   /** The change is refused as stale unless the CIB has this epoch. */
@@ -94,7 +95,7 @@ export function createEditor(
   const dropped: EpochsDropped[] = []
   const turns = editTurns(node.self, clock)
   const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration
-  let queue: Promise<unknown> = Promise.resolve()
+  const enqueue = editQueue(retry)
   let count = 0
   const [metadataOf, abilitiesOf] = [agentMetadata(executor), readingMetadata(executor)]
 
@@ -164,7 +165,8 @@ export function createEditor(
   }
 
   /** An empty change passes the turn on to a node that waits for it. */
-  async function withoutChange({ summary }: EditRequest, refusal: Refused): Promise<Refused> {
+  async function withoutChange({ summary, onRefusal }: EditRequest, refusal: Refused): Promise<Refused> {
+    onRefusal?.()
     if (turns.isAwaited()) await attempt({ summary, change: root => root })
     return refusal
   }
@@ -235,12 +237,7 @@ export function createEditor(
       const root = 'cluster' in made ? withNodesFrom(made.cluster, made.result) : made.result
       return { xml: printVerbatim(root), base: printVerbatim(made.root), epoch, warnings: made.warnings, reloads }
     },
-    edit: request => {
-      const submitted = clock.now()
-      const result = queue.then(() => retry(request, submitted))
-      queue = result.catch(() => undefined)
-      return result
-    },
+    edit: request => enqueue(request, clock.now()),
   }
 }
 

@@ -123,14 +123,12 @@ function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: strin
     const made = withOverridesRecorded(root, withPair(root, { ...pair, asTool: true }))
     return author ? asWrittenBy(author as Author, root, made) : made
   }
-  const isRoutine =
-    author === 'agent' &&
-    (section === 'nodes'
-      ? !/^(?:standby|maintenance)$/.test(name)
-      : section === 'crm_config' && !clusterOptions.has(name))
+  const isAttribute = section === 'nodes' && !/^(?:standby|maintenance)$/.test(name)
+  const isRoutine = author === 'agent' && (isAttribute || (section === 'crm_config' && !clusterOptions.has(name)))
   const summary = `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`
   return edit({
     summary: isRoutine ? routineSummary : summary,
+    isShareable: isAttribute || isRoutine,
     change: root =>
       section === 'nodes' && !findNode(root, node)
         ? { error: `there is no node ${node}`, code: 'not-found' }
