@@ -19,6 +19,9 @@ export interface LogFile {
   readonly node: NodeId | undefined
 }
 
+/** Dropping old facts reads all that are kept, so it waits until this many have been added. */
+const mostAdded = 50_000
+
 /** Parses an argument FILE or FILE=ID. If a file exists under the whole argument, it is not split. */
 export function logFileOf(argument: string): LogFile {
   const at = argument.lastIndexOf('=')
@@ -41,6 +44,11 @@ export async function readLogSources(
   const given: GivenLog[] = []
   keepHeapTight()
   const keep = keeper()
+  let added = 0
+  function dropOldest(): void {
+    keepLatest([...new Set(given.map(({ log }) => log.facts))])
+    added = 0
+  }
   for (const { file, node } of files) {
     const name = nameOf(file)
     if (headOf(file, 1).length === 0) return `${name} cannot be read, or is empty`
@@ -60,8 +68,10 @@ export async function readLogSources(
     if (node !== undefined && logs.length > 1)
       return `${name} has lines from ${logs.map(({ host }) => host ?? 'an unnamed host').join(', ')}: omit =${node}`
     given.push(...logs.map(log => ({ log, told: node })))
-    keepLatest([...new Set(given.map(({ log }) => log.facts))])
+    added += logs[0]?.facts.facts.length ?? 0
+    if (added > mostAdded) dropOldest()
   }
+  dropOldest()
   const { tellers, unknown } = tellersOf(given, namesIn(conf))
   if (!unknown) return tellers
   if (ifInconsistent === 'separately') return separately(given)

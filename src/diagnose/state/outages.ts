@@ -21,7 +21,8 @@ export function outagesIn(state: State): Outage[] {
   )
   const nodes = new Set([...logged, ...named.keys()])
   if (nodes.size < 2 || [...named].some(([node, { kind }]) => !logged.has(node) && kind !== 'fenced')) return []
-  if ([...logged].some(host => endsEarly(host, state))) return []
+  const memberships = state.all(['node-lost', 'node-joined', 'fenced']).filter(({ program }) => program !== 'status')
+  if ([...logged].some(host => endsEarly(host, memberships, state))) return []
   const from = state
     .all('dropped')
     .findLast(({ name = '' }) => /^(?:any|operation-done|running|planned)$/.test(name))?.at
@@ -41,8 +42,7 @@ export function outagesIn(state: State): Outage[] {
 }
 
 /** Whether the log of a member lacks the last change of the membership, which every member logs. */
-function endsEarly(host: string, state: State): boolean {
-  const changes = state.all(['node-lost', 'node-joined', 'fenced']).filter(({ program }) => program !== 'status')
+function endsEarly(host: string, changes: readonly Fact[], state: State): boolean {
   const own = changes.findLast(({ node }) => node === host)
   const isMember = own?.kind === 'node-joined' && !state.first(['stopped', 'node-shutdown'], { node: host }, own.at)
   return isMember && endOfLog(host, state) < (changes.at(-1)?.at ?? 0) - skew
