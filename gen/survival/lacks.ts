@@ -5,6 +5,7 @@ import {
   append,
   before,
   concat,
+  emptyMap,
   first,
   get,
   has,
@@ -13,6 +14,7 @@ import {
   mapValues,
   negate,
   pairs,
+  put,
   size,
   sortBy,
   subset,
@@ -184,17 +186,19 @@ export function outagesOf(work: SchedulerState, missing: SortedMap<Goal, number>
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
+  let dependents: SortedMap<Goal, List<Goal>> = emptyMap<Goal, List<Goal>>()
+  for (const f2 of sortBy(pairs(missing).filter(([f, i]) => !same(valueAt(roots, f, '72:11'), f)), ([f, i]) => [i]).map(
+    ([f, i]) => f
+  )) {
+    const key = valueAt(roots, f2, '74:18')
+    dependents = put(dependents, key, append(get(dependents, valueAt(roots, f2, '74:54')) ?? List.of<Goal>(), f2))
+  }
   return new List<Outage>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '71:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '78:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Outage$({
         goal: g4,
-        cause: valueAt(causes, g4, '69:28'),
-        followers: new List<Goal>(
-          sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '69:91'), g4)),
-            ([f, i]) => [i],
-          ).map(([f, i]) => f),
-        ),
+        cause: valueAt(causes, g4, '76:28'),
+        followers: get(dependents, g4) ?? List.of<Goal>(),
       })
     ),
   )
@@ -220,18 +224,18 @@ export function isSufficientCause(cause: Cause): boolean {
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
   let current: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, current, '91:9')) !== 0 && !has(toSet(path), current); turn++) {
-    round(turn, 100000, '91:3')
+  for (let turn = 0; size(valueAt(awaited, current, '98:9')) !== 0 && !has(toSet(path), current); turn++) {
+    round(turn, 100000, '98:3')
     path = append(path, current)
-    current = itemAt(valueAt(awaited, current, '93:16'), 0, '93:16')
+    current = itemAt(valueAt(awaited, current, '100:16'), 0, '100:16')
   }
-  return size(valueAt(awaited, current, '95:13')) === 0
+  return size(valueAt(awaited, current, '102:13')) === 0
     ? current
     : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
 export function causeOf(work: SchedulerState, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '99:18')
+  const resource = itemAt(work.resources, r, '106:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -248,7 +252,7 @@ export function causeOf(work: SchedulerState, goal: Goal, r: number): Cause {
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '110:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '117:48') })
   }
   const owned = new List<string>(
     excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(ancestry, s))).map(
@@ -256,9 +260,9 @@ export function causeOf(work: SchedulerState, goal: Goal, r: number): Cause {
     ),
   )
   if (size(owned) !== 0) {
-    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '112:47') })
+    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '119:47') })
   }
-  if (ancestry.items.some(i => !itemAt(work.resources, i, '113:32').managed)) {
+  if (ancestry.items.some(i => !itemAt(work.resources, i, '120:32').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
   return NoEligibleNode$({
@@ -270,22 +274,22 @@ export function causeOf(work: SchedulerState, goal: Goal, r: number): Cause {
 export function isDisabled(work: SchedulerState, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '122:12').target === unpromoted || promotedMax(work, top) === 0
+    return itemAt(work.resources, r, '129:12').target === unpromoted || promotedMax(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '126:10').target === stopped ||
-    itemAt(work.resources, top, '127:10').sort === 'Clone' && cloneMax(work, top) === 0
+    itemAt(work.resources, r, '133:10').target === stopped ||
+    itemAt(work.resources, top, '134:10').sort === 'Clone' && cloneMax(work, top) === 0
 }
 
 /** A resource and its ancestors, such as its group and its clone. */
 export function selfAndAncestors(work: SchedulerState, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '131:69').parent
+      const p = itemAt(work.resources, r, '138:69').parent
       if (p !== null) return union(setOf<number>([r]), selfAndAncestors(work, p))
       return setOf<number>([r])
     },
-    '131:1',
+    '138:1',
   )
 }
 
@@ -294,22 +298,22 @@ export function selfAndAncestors(work: SchedulerState, r: number): SortedSet<num
  * cluster nodes. A bundle's primitive runs only on that bundle's nodes, and no other resource runs there.
  */
 export function obstaclesToStart(work: SchedulerState, r: number): List<NodeObstacle> {
-  const resource = itemAt(work.resources, r, '141:18')
+  const resource = itemAt(work.resources, r, '148:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const reasons = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<NodeObstacle>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '148:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '149:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '150:72').closed)
+      h => available(itemAt(work.hosts, h, '155:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '156:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '157:72').closed)
     ).map(h => NodeObstacle$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
   )
 }
 
 export function bundleOf(work: SchedulerState, h: number): number | null {
-  const c = itemAt(work.hosts, h, '154:57').connection
-  if (c !== null) return itemAt(work.resources, c, '155:14').bundle
+  const c = itemAt(work.hosts, h, '161:57').connection
+  if (c !== null) return itemAt(work.resources, c, '162:14').bundle
   return null
 }
 
@@ -318,23 +322,23 @@ export function obstacleOn(work: SchedulerState, r: number, h: number, reasons: 
   const locations = new List<LocationScores>(
     sortBy(
       work.locations.items.filter(
-        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '164:61') !== null
+        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '171:61') !== null
       ),
-      l => [itemAt(l.scores, h, '165:8') ?? 0],
+      l => [itemAt(l.scores, h, '172:8') ?? 0],
     ),
   )
   if (size(locations) !== 0 &&
-    (itemAt(itemAt(locations, 0, '167:27').scores, h, '167:27') === negate(infinity) ||
-      sum(locations.items.map(l2 => itemAt(l2.scores, h, '167:77') ?? 0), '167:72') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '168:31').name })
+    (itemAt(itemAt(locations, 0, '174:27').scores, h, '174:27') === negate(infinity) ||
+      sum(locations.items.map(l2 => itemAt(l2.scores, h, '174:77') ?? 0), '174:72') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '175:31').name })
   }
   if (reachedThreshold(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '170:60').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '177:60').name })
   }
   if (size(locations) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '173:13').closed &&
-    itemAt(work.resources, r, '174:9').container === null) {
+    !itemAt(work.hosts, h, '180:13').closed &&
+    itemAt(work.resources, r, '181:9').container === null) {
     return NotOptedIn$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
@@ -343,8 +347,8 @@ export function obstacleOn(work: SchedulerState, r: number, h: number, reasons: 
     ),
   )
   const orders = ordersBefore(work, r)
-  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '179:41').place !== null) {
-    return OrderedAfter$({ kind: 'Behind', constraint: itemAt(orders, 0, '180:37').name })
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '186:41').place !== null) {
+    return OrderedAfter$({ kind: 'Behind', constraint: itemAt(orders, 0, '187:37').name })
   }
   if (size(against) === 0 && isStoppedOnFailure(work, r)) {
     return StoppedOnFailure$({ kind: 'GivenUp' })
@@ -370,29 +374,29 @@ export function isStoppedOnFailure(work: SchedulerState, r: number): boolean {
 /** The obstacle to promotion on each available node that runs an instance. */
 export function obstaclesToPromotion(work: SchedulerState, r: number): List<NodeObstacle> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '202:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '209:57').entry && size(i.active) !== 0),
   )
   return new List<NodeObstacle>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '205:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '206:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '212:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '213:21'))
     ).map(h => NodeObstacle$({ host: h, obstacle: promotionObstacleOn(work, r, h) })),
   )
 }
 
 export function promotionObstacleOn(work: SchedulerState, r: number, h: number): Obstacle {
   const ancestry = selfAndAncestors(work, r)
-  if (!itemAt(work.cib.nodes, h, '212:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '212:54').name && p.score >= 0
+  if (!itemAt(work.cib.nodes, h, '219:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '219:54').name && p.score >= 0
   )) {
     return NoPromotionScore$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '218:61') ?? 0) < 0
+      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '225:61') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '220:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '227:45') })
   }
   const colocations = new List<string>(
     sortBy(
@@ -406,17 +410,17 @@ export function promotionObstacleOn(work: SchedulerState, r: number, h: number):
   )
   return size(colocations) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '230:75') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '237:75') })
 }
 
 /**
  * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
  */
 export function prerequisitesOf(work: SchedulerState, goal: Goal, r: number): List<Goal> {
-  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '237:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '244:20').entry))
   let all: List<Goal> = new List<Goal>(
     implicitPrerequisites(work, r).items.map(
-      i2 => Goal$({ name: itemAt(work.resources, i2, '238:25').name, leads: false })
+      i2 => Goal$({ name: itemAt(work.resources, i2, '245:25').name, leads: false })
     ),
   )
   for (const c of work.cib.constraints.items) {
@@ -445,7 +449,7 @@ export function prerequisitesOf(work: SchedulerState, goal: Goal, r: number): Li
 
 /** The mandatory ordering constraints for which the resource's start or promotion waits. */
 export function ordersBefore(work: SchedulerState, r: number): List<Order> {
-  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '257:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '264:20').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -479,12 +483,12 @@ export function ordersBefore(work: SchedulerState, r: number): List<Order> {
 
 /** The members that precede the resource in its group, and the containers in which it runs. */
 export function implicitPrerequisites(work: SchedulerState, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '271:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '272:16')
+  const resource = itemAt(work.resources, r, '278:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '279:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '275:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '282:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
@@ -494,7 +498,7 @@ export function implicitPrerequisites(work: SchedulerState, r: number): List<num
 export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '281:15')
+      const entry = itemAt(cib.resources, e, '288:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, promote]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -503,6 +507,6 @@ export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
       }
       return all
     },
-    '280:1',
+    '287:1',
   )
 }

@@ -65,8 +65,15 @@ fn outagesOf(work: SchedulerState, missing: map<Goal, int>): list<Outage> {
     for g, r in missing
   }
   let roots = { g: rootOf(awaited, g) for g, _ in missing }
+  var dependents: map<Goal, list<Goal>> = {}
+  for f in [
+    f
+    for f, i in missing
+    where roots[f] != f
+    by i
+  ] { dependents[roots[f]] := append(get(dependents, roots[f]) ?? [], f) }
   return [
-    Outage(goal: g, cause: causes[g], dependents: [f for f, i in missing where f != g and roots[f] == g by i])
+    Outage(goal: g, cause: causes[g], dependents: get(dependents, g) ?? [])
     for g, r in missing
     where roots[g] == g
     by r

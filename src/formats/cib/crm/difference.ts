@@ -1,12 +1,18 @@
 import { printVerbatim } from '../verbatim.ts'
 import type { Element } from '../xml.ts'
-import { objectsOf } from './objects.ts'
+import { type Targets, targetsIn } from './meaning.ts'
+import { byKey, type CibObject, objectsOf } from './objects.ts'
 import { type Secrets, statementsFor } from './print.ts'
 
 /** The statements that differ between two CIBs. A line begins with `-` if it is removed, and with `+` if it is added. */
 export function differenceOf(before: Element, after: Element, secrets: Secrets): string[] {
   if (printVerbatim(before) === printVerbatim(after)) return []
-  const [old, now] = [statementsIn(before, secrets), statementsIn(after, secrets)]
+  const [a, b] = [sideOf(before), sideOf(after)]
+  // Printing reads each statement back, so it is kept to those that may differ.
+  const hasSameTargets = a.targets.symmetricDifference(b.targets).size === 0
+  const mayDiffer = (key: string): boolean =>
+    !hasSameTargets || textOf(a.objects.get(key)) !== textOf(b.objects.get(key))
+  const [old, now] = [statementsIn(a, mayDiffer, secrets), statementsIn(b, mayDiffer, secrets)]
   const lines = [...new Set([...old.keys(), ...now.keys()])].flatMap(key =>
     changedLines(old.get(key) ?? [], now.get(key) ?? []),
   )
@@ -21,10 +27,24 @@ interface Line {
   readonly shown: string
 }
 
-function statementsIn(root: Element, secrets: Secrets): Map<string, readonly Line[]> {
+interface Side {
+  readonly objects: ReadonlyMap<string, CibObject>
+  readonly targets: Targets
+}
+
+function textOf(one: CibObject | undefined): string | undefined {
+  return one && `${one.section} ${printVerbatim(one.element)}`
+}
+
+function sideOf(root: Element): Side {
   const objects = objectsOf(root)
-  const clear = statementsFor(objects, 'shown')
-  const entries = [...statementsFor(objects, secrets)].map(([key, lines]) => {
+  return { objects: byKey(objects), targets: targetsIn(objects) }
+}
+
+function statementsIn(side: Side, isWanted: (key: string) => boolean, secrets: Secrets): Map<string, readonly Line[]> {
+  const objects = [...side.objects].flatMap(([key, one]) => (isWanted(key) ? [one] : []))
+  const clear = statementsFor(objects, 'shown', side.targets)
+  const entries = [...statementsFor(objects, secrets, side.targets)].map(([key, lines]) => {
     const own = clear.get(key) ?? []
     const exactAt = (at: number): string => String(own.length === lines.length ? own[at] : [lines[at], own])
     return [key, lines.map((line, at) => ({ exact: exactAt(at), shown: at > 0 ? `  ${line}` : line }))] as const

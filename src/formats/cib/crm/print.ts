@@ -15,9 +15,12 @@ export function printObjects(objects: readonly CibObject[], secrets: Secrets): s
 }
 
 /** The lines of each object's statement, by its key. As in crmsh, an object that the syntax cannot express is printed as XML. */
-export function statementsFor(given: readonly CibObject[], secrets: Secrets): Map<string, readonly string[]> {
+export function statementsFor(
+  given: readonly CibObject[],
+  secrets: Secrets,
+  targets: Targets = targetsIn(given),
+): Map<string, readonly string[]> {
   const objects = byKey(secrets === 'shown' ? given : given.map(one => ({ ...one, element: withMasks(one.element) })))
-  const targets = targetsIn(given)
   const statements = new Map<string, readonly string[]>()
   for (const [key, one] of objects) {
     const lines = linesOf({ ...one, element: essenceOf(one.element, targets) })
