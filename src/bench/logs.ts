@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempDisposableSync, mkdtempSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -22,24 +22,51 @@ export async function benchLogs(line: (what: string, value: string) => void): Pr
       ['explain', 'report'],
       ['conform', 'report'],
     ]) {
-      const main = path.join(packageRoot(), 'dist/src/cli/main.js')
-      const [{ stdout, stderr }, seconds] = timed(() =>
-        spawnSync(process.execPath, ['--import', usageAtExit, main, verb, input], {
-          cwd: folder,
-          encoding: 'utf8',
-        }),
-      )
-      if (!/^What: .* op3 was fenced by op1/.test(stdout))
-        throw new Error(`no answer from ${input}: ${stderr}${stdout}`)
-      const used = JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as NodeJS.ResourceUsage
-      const cpu = (used.userCPUTime + used.systemCPUTime) / 1e6
+      const { seconds, cpu, megabytes } = answered(verb, input, folder)
       line(
         `${verb} ${input}`,
-        `${seconds.toFixed(1)} s (${(seconds / floor).toFixed(1)} times that), ${cpu.toFixed(1)} CPU s, ${Math.round((used.maxRSS * 1_024) / 1e6)} MB`,
+        `${seconds.toFixed(1)} s (${(seconds / floor).toFixed(1)} times that), ${cpu.toFixed(1)} CPU s, ${megabytes} MB`,
       )
     }
   } finally {
     rmSync(folder, { recursive: true })
+  }
+}
+
+/** Times `muster explain` on the same fencing, with a log of each of 100 hosts, and of each of 1,000. */
+export async function benchHosts(line: (what: string, value: string) => void): Promise<void> {
+  const cpuFor = async (count: number): Promise<number> => {
+    using folder = mkdtempDisposableSync(path.join(tmpdir(), 'muster-hosts-'))
+    for (let i = 1; i <= count; i++) {
+      const [host, like] = [`op${i}`, `op${i <= 3 ? i : 2}`]
+      mkdirSync(path.join(folder.path, 'report', host), { recursive: true })
+      for (const program of ['corosync', 'pacemaker'] as const)
+        await writeFile(
+          path.join(folder.path, 'report', host, `${program}.log`),
+          recorded(like, program).replaceAll(like, host),
+        )
+    }
+    execFileSync('tar', ['-czf', 'report.tar.gz', 'report'], { cwd: folder.path })
+    return answered('explain', 'report.tar.gz', folder.path).cpu
+  }
+  const [few, many] = [await cpuFor(100), await cpuFor(1000)]
+  line(
+    'explain of 100 hosts, and of 1,000',
+    `${few.toFixed(1)} and ${many.toFixed(1)} CPU s, ${(many / few).toFixed(1)} times`,
+  )
+}
+
+function answered(verb: string, input: string, cwd: string): Record<'seconds' | 'cpu' | 'megabytes', number> {
+  const main = path.join(packageRoot(), 'dist/src/cli/main.js')
+  const [{ stdout, stderr }, seconds] = timed(() =>
+    spawnSync(process.execPath, ['--import', usageAtExit, main, verb, input], { cwd, encoding: 'utf8' }),
+  )
+  if (!/^What: .* op3 was fenced by op1/.test(stdout)) throw new Error(`no answer from ${input}: ${stderr}${stdout}`)
+  const used = JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as NodeJS.ResourceUsage
+  return {
+    seconds,
+    cpu: (used.userCPUTime + used.systemCPUTime) / 1e6,
+    megabytes: Math.round((used.maxRSS * 1_024) / 1e6),
   }
 }
 

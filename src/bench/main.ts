@@ -12,14 +12,16 @@ import { parse } from '../lang/parse.ts'
 import { evsCodec } from '../runtime/ring/codec.ts'
 import { fuzzCodec } from '../runtime/ring/fuzz-codec.ts'
 import { linkMachines, loadSpecs, machinesOf, packageRoot, readSources } from '../spec-loader/load.ts'
+import { benchAttributes } from './attributes.ts'
 import { benchCheckCib } from './check-cib.ts'
 import { benchClusterSimulation } from './cluster-simulation.ts'
+import { benchCommands } from './commands.ts'
 import { benchDelivery } from './delivery.ts'
 import { benchExamples } from './examples.ts'
 import { benchExplorer } from './explorer.ts'
 import { median } from './figures.ts'
 import { benchLargeModels } from './large-models.ts'
-import { benchLogs } from './logs.ts'
+import { benchHosts, benchLogs } from './logs.ts'
 import { benchMpi } from './mpi.ts'
 import { benchPlans } from './plans.ts'
 import { benchPolicy } from './policy.ts'
@@ -36,6 +38,9 @@ import { benchTools } from './tools.ts'
 /** The benchmarks of `npm run bench -- NAME…`. Only figures from one run on one machine are comparable. */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
   language,
+  hosts: () => benchHosts(line),
+  commands: () => benchCommands(line),
+  attributes: () => benchAttributes(line),
   explorer: () => benchExplorer(text => void process.stdout.write(`${text}\n`)),
   reducers,
   codec,

@@ -1,17 +1,10 @@
-import { execFileSync, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { cibOf, primitive } from '../../conformance/suites/services/cib.ts'
-import { confText } from '../formats/print-conf.ts'
-import { daemonArgs } from '../launch/daemon.ts'
-import { ask, controlPath } from '../runtime/control/control.ts'
 import { mainProgram } from '../runtime/resources/agents/shipped.ts'
+import { timedNode } from './cpu-time.ts'
 import { median } from './figures.ts'
-
-const conf = confText({ totem: { transport: 'udpu' }, nodes: [{ name: 'op1', nodeid: 1, ring0_addr: '127.77.0.1' }] })
+import { withLoneNode } from './lone-node.ts'
 
 /** `N` is replaced by the number of the round, so that each update changes a value. */
 const calls = [
@@ -28,24 +21,9 @@ const commands = ['resource status', 'resource move r0 op1', 'property set clust
 const rounds = 21
 
 /** Compares the wall time of each tool on a live node with that of Node on an empty script. */
-export async function benchTools(line: (what: string, value: string) => void): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'muster-tools-'))
-  const count = Number(process.env.MUSTER_RESOURCES ?? 50)
-  const resources = Array.from({ length: count }, (_, i) => primitive(`r${i}`, 'ocf:absent:Agent', { i }))
-  const files = {
-    conf,
-    cib: cibOf(1, { resources, devices: [], options: { 'stonith-enabled': false } }),
-    'empty.js': '',
-  }
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text)
-  const args = [mainProgram, ...daemonArgs('node', 'conf', 1, folder), '--cib', 'cib']
-  const node = spawn(process.execPath, args, { cwd: folder, stdio: 'ignore' })
-  const exited = once(node, 'exit')
-  try {
-    while (!(await isSettled(folder))) {
-      if (node.exitCode !== null) throw new Error(`the node has exited with ${node.exitCode}`)
-      await sleep(500)
-    }
+export function benchTools(line: (what: string, value: string) => void): Promise<void> {
+  return withLoneNode(mainProgram, Number(process.env.MUSTER_RESOURCES ?? 50), async ({ folder }) => {
+    writeFileSync(path.join(folder, 'empty.js'), '')
     for (const call of calls) {
       const times = Array.from({ length: rounds }, (_, round) => {
         const [tool = '', ...rest] = call.replace(/N$/, String(round)).split(' ')
@@ -62,28 +40,13 @@ export async function benchTools(line: (what: string, value: string) => void): P
       const [bare, own] = [median(times.map(one => one.bare)), median(times.map(one => one.own))]
       line(`muster ${command}`, `${own.toFixed(0)} CPU ms, ${(own / bare).toFixed(2)} times node -e 0`)
     }
-  } finally {
-    node.kill('SIGKILL')
-    await exited
-    rmSync(folder, { recursive: true })
-  }
-}
-
-function isSettled(folder: string): Promise<boolean> {
-  return ask(controlPath(folder), { do: 'resources' }).then(
-    status => (status as { readonly settled: boolean }).settled,
-    () => false,
-  )
-}
-
-/** The CPU time of Node with these arguments. Bash reports it to the millisecond. */
-function cpuMs(args: readonly string[]): number {
-  const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&1; } 2>&1'
-  const output = execFileSync('bash', ['--norc', '-c', script, 'bash', process.execPath, ...args], {
-    env: {},
-    encoding: 'utf8',
   })
-  return 1000 * output.split(' ').reduce((sum, seconds) => sum + Number(seconds), 0)
+}
+
+function cpuMs(args: readonly string[]): number {
+  const run = timedNode(args)
+  if (run.status !== 0) throw new Error(`${args.join(' ')} has exited with ${run.status}`)
+  return run.cpuMs
 }
 
 /** Runs with an empty environment, as for an agent: NODE_EXTRA_CA_CERTS alone can double the startup time. */
