@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { loadGenerated } from '../../emit/testing/load.ts'
+import { check } from '../../lang/check.ts'
+import { close } from '../model/close.ts'
 import { depthFirst } from '../search/depth.ts'
 import { explore } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
@@ -31,4 +34,17 @@ test.each([
   const last = [...depthFirst(model, { ...noLimits, states: 200 })].at(-1)
   expect(last?.growing?.().map(one => one.what)).toEqual([what])
   expect(explore(model, { ...noLimits, states: 200 }).growing?.map(one => one.what)).toEqual([what])
+})
+
+test('an endless search of generated code names a variable of a recursive type', () => {
+  const text = `
+    type Tree = Leaf | Fork(below: list<Tree>)
+    signal Grow
+    machine Forest { state { tree: Tree = Leaf }  on Grow { tree := Fork([tree]) } }
+    stack S = Forest
+    model M { nodes 1 of S  world { operator Grow at 1 } }`
+  const { program } = check([{ module: 'test', file: 'test.mu', text }])
+  const machines = loadGenerated(program)
+  const model = close(program.modules.get('test').models[0], program, name => machines.get(name))
+  expect(explore(model, { ...noLimits, states: 20 }).growing?.map(one => one.what)).toEqual(['Forest.tree'])
 })

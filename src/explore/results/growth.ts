@@ -149,7 +149,11 @@ function partOf(record: unknown, { name, shape }: Field): Part {
   return [shape, (record as Record<string, unknown> | undefined)?.[name]]
 }
 
-function partsOf(shape: Shape, value: unknown): Part[] {
+/** The getters of a generated recursive shape return new shapes at each call, under which no measure would be found again. */
+const snapshots = new WeakMap<Shape, Shape>()
+
+function partsOf(given: Shape, value: unknown): Part[] {
+  const shape = snapshots.getOrInsertComputed(given, () => ({ ...given }))
   const each = (of: Shape, items: unknown) => Array.from(items as Iterable<unknown>, (item): Part => [of, item])
   switch (shape.kind) {
     case 'list':
