@@ -3,7 +3,7 @@
 /** The hash of each machine and monitor, by module and name. */
 export const $hashes = {
   'cluster/attributes.Attributes': 'c782103c43199dd7e1153815c9a4d018aa3c84daad8930c10ab0b113ba1e172c',
-  'cluster/controller.Controller': '6ea21d5a84a635f1532cb4f1b9a6071a4cba09301fe5888f69f905bc472f2bac',
+  'cluster/controller.Controller': '0621393bf8003c824cfaf804debc665dc08af2003225415c97d2a1d2249d4333',
   'cluster/disruptions.NoNeedlessDisruption': 'ae496fd7c682db16fa5b816ac554a2ac79599e55bf98a9c630083af8edd8b587',
   'cluster/dry-runs.DryRunHolds': 'f6bf811f21fb2ea6eee645dcbb1482fdd1c8fb52aed6b29ac732b3b46c974609',
   'cluster/executor.Executor': 'd849883adeb652b5baefd698748213011be83962367eb647ba25c2c881e3927d',

@@ -68,11 +68,11 @@ export function isRead(cib: Cib, name2: string): boolean {
 
 export function affectsPlan(
   cib: Cib,
-  before2: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
+  was: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
   now: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
 ): boolean {
-  for (const node of union(keysOf(before2), keysOf(now)).items) {
-    const old = get(before2, node) ?? emptyMap<string, AttributeValue>()
+  for (const node of union(keysOf(was), keysOf(now)).items) {
+    const old = get(was, node) ?? emptyMap<string, AttributeValue>()
     const new2 = get(now, node) ?? emptyMap<string, AttributeValue>()
     for (const [name2, value] of pairs(merge(old, new2))) {
       if (!same(get(old, name2), get(new2, name2)) && (value.promotion !== null || isRead(cib, name2))) {

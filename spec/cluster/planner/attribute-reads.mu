@@ -30,9 +30,9 @@ fn isRead(cib: Cib, name: text): bool =
     or (exists constraint in cib.constraints: constraintReads(constraint, name))
     or exists r in cib.resources: setsRead(r.meta, name) or exists op in r.operations: setsRead(op.blocks, name)
 
-fn affectsPlan(cib: Cib, before: map<Node, map<text, AttributeValue>>, now: map<Node, map<text, AttributeValue>>): bool {
-  for node in keys(before) + keys(now) {
-    let old = get(before, node) ?? {}
+fn affectsPlan(cib: Cib, was: map<Node, map<text, AttributeValue>>, now: map<Node, map<text, AttributeValue>>): bool {
+  for node in keys(was) + keys(now) {
+    let old = get(was, node) ?? {}
     let new = get(now, node) ?? {}
     for name, value in old + new {
       if get(old, name) != get(new, name) and (value.promotion != None or isRead(cib, name)) {

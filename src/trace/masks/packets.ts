@@ -143,7 +143,7 @@ export class Fragments {
     this.#noteEnd(of)
   }
 
-  /** Corosync numbers the fragments of a synchronisation anew, so a finished message may lie between two fragments with its numbers. */
+  /** Corosync restarts the numbers of fragments in a synchronisation, so a finished message may lie between two fragments with its numbers. */
   #endBefore(of: SequencedMessage): OpenEnd | undefined {
     return this.#ends
       .get(`${of.from} ${(of.body as Packet).continues}`)
