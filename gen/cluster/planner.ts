@@ -95,9 +95,9 @@ import {
   withoutWaitingStarts,
 } from '../cluster/ticket-loss.ts'
 import type { Cib } from '../policy/cib.ts'
-import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
+import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
-import type { SchedulerState } from '../policy/state.ts'
+import type { Action, SchedulerState } from '../policy/state.ts'
 
 /**
  * Decides what a cluster does next. `planTransition` takes the replica and what is in flight, and returns the steps of a transition,
@@ -546,8 +546,12 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
       ['a broken migration holds up a reload or a start', endsBrokenMigration(steps, work)],
       ['a stop holds up the start that is to follow it', omitsStartAfterStop(steps, work)],
       [
+        'a stop holds up another that the graph lacks',
+        omitsStop(plan.graph, work) && steps.values.some(s => taskOf(s) === taskStop),
+      ],
+      [
         'a probe will bring a failure back into view',
-        hidesFailure(plan.cluster.cib) && steps.values.some(s => probedResource(s) !== null),
+        hidesFailure(plan.cluster.cib) && steps.values.some(s2 => probedResource(s2) !== null),
       ],
     ],
   )
@@ -561,8 +565,8 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
 export function omitsStartAfterStop(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   const executed = setOf<number>(steps.values.filter(s => s.deed.kind === 'Runs').map(s => s.action))
   const stopped = setOf<number | null>(
-    indices(work.actions).items.filter(i => has(executed, i) && itemAt(work.actions, i, '315:29').task === 'Stop').map(
-      i => itemAt(work.actions, i, '313:5').resource
+    indices(work.actions).items.filter(i => has(executed, i) && itemAt(work.actions, i, '317:29').task === 'Stop').map(
+      i => itemAt(work.actions, i, '315:5').resource
     ),
   )
   if (size(stopped) === 0) {
@@ -570,12 +574,22 @@ export function omitsStartAfterStop(steps: SortedMap<number, Step>, work: Schedu
   }
   const taken = setOf<number>(steps.values.map(s2 => s2.action))
   return indices(work.actions).items.some(
-    i2 => itemAt(work.actions, i2, '321:7').task === 'Start' &&
-      itemAt(work.actions, i2, '322:13').runnable &&
-      !itemAt(work.actions, i2, '323:17').optional &&
-      has(stopped, itemAt(work.actions, i2, '324:13').resource) &&
+    i2 => itemAt(work.actions, i2, '323:7').task === 'Start' &&
+      itemAt(work.actions, i2, '324:13').runnable &&
+      !itemAt(work.actions, i2, '325:17').optional &&
+      has(stopped, itemAt(work.actions, i2, '326:13').resource) &&
       !has(taken, i2)
   )
+}
+
+/** For the same reason, it leaves out the stop of a resource that such a group depends on. */
+export function omitsStop(graph: SortedMap<number, Step>, work: SchedulerState): boolean {
+  const taken = setOf<number>(graph.values.map(s => s.action))
+  return indices(work.actions).items.some(i => !has(taken, i) && isDueStop(itemAt(work.actions, i, '333:74')))
+}
+
+export function isDueStop(action: Action): boolean {
+  return action.task === 'Stop' && action.runnable && !action.optional && !action.pseudo
 }
 
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {

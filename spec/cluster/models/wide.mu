@@ -8,7 +8,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/properties: ActiveOnce, recovered
+use cluster/properties: recovered
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, Room, RoomPort, Unplug
 use cluster/models/cibs: promotable, sized

@@ -1,8 +1,7 @@
 /// Three members with messages in flight through a change of the ring, with the deployed settings.
 
-use totem/evs: Evs
 use totem/models/evs: RingIds
-use totem/models/evs-order: ExtendedSynchrony, Say, Talker
+use totem/models/evs-order: ExtendedSynchrony, Say
 use totem/models/evs-timed: TalkingAndSaving, atRest
 use totem/models/ring-rules: RingRules
 

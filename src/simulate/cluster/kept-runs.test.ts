@@ -183,3 +183,13 @@ test('members of a group start at once after a stop beside an unmanaged member',
   expect((await play(keptTrial('start-left-out', spec))).property).toBeUndefined()
   expect((await play(keptTrial('start-left-out', idle))).property).toBe('recovers')
 })
+
+test('a disabled resource stops, although the group that depends on it has an unmanaged member', async () => {
+  const idle = await mutant('Controller', 'omitsStop(plan.graph, work)', 'false')
+  const untilDisabled = one => {
+    const trial = keptTrial('renamed-below-migration', one)
+    return { ...trial, predict, faults: trial.faults.filter(({ at }) => at < 60_000) }
+  }
+  expect((await play(untilDisabled(spec))).property).toBeUndefined()
+  expect((await play(untilDisabled(idle))).property).toBe('recovers')
+})
