@@ -94,7 +94,7 @@ const mayImport: Record<string, readonly string[]> = {
   'conformance/lab': [...anything, 'conformance/checker'],
   'conformance/suites': [...anything, 'testing', 'cli', 'conformance/checker', 'conformance/lab'],
   conformance: ['spec-loader', 'conformance/suites'],
-  bench: [...anything, 'conformance/checker', 'conformance/suites'],
+  'conformance/bench': [...anything, 'conformance/checker', 'conformance/suites'],
   cli: [...anything, 'conformance/checker'],
 }
 
@@ -235,7 +235,7 @@ describe('tidy', () => {
   test('every file outside testing/ is reached from a command, a suite or the package, and not only from a test', () => {
     const entries = [
       'src/cli/main.ts',
-      'src/bench/main.ts',
+      'conformance/bench/main.ts',
       'src/explore-runner/team-worker.ts',
       'src/advise/corosync/matrix-worker.ts',
       'src/cli/cluster/simulate-worker.ts',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { routine } from '../bench/log-mix.ts'
+import { routine } from '../../conformance/bench/log-mix.ts'
 import { type LoggedLine, linesOf } from './lines.ts'
 import { reversed } from './reversed.ts'
 

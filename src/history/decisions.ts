@@ -1,6 +1,6 @@
 import type { Planned } from '../../gen/cluster/messages.ts'
-import { type Conditions, conditionLines, conditionsOf } from '../runtime/resources/condition-lines.ts'
-import { type DecisionLine, decisionLines } from '../runtime/resources/decision-lines.ts'
+import { type Conditions, conditionLines, conditionsOf } from '../runtime/resources/log/condition-lines.ts'
+import { type DecisionLine, decisionLines } from '../runtime/resources/log/decision-lines.ts'
 import type { Journal, Step } from './step.ts'
 
 const mostReasons = 4

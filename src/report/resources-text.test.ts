@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ResourcesStatus } from '../runtime/resources/status.ts'
+import type { ResourcesStatus } from '../runtime/resources/status/status.ts'
 import { failedOperationText, resourcesLine, resourcesText } from './resources-text.ts'
 
 const trial = { agent: 'ocf:muster:Trial', on: [], doing: [], failures: [] }

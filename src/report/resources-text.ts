@@ -1,7 +1,12 @@
 import { printable } from '../runtime/resources/agents/results.ts'
-import type { FencingEvent } from '../runtime/resources/fence-history.ts'
-import { remarksOn, roleTexts } from '../runtime/resources/state-text.ts'
-import type { FailedOperation, NodeStatus, ResourceStatus, ResourcesStatus } from '../runtime/resources/status.ts'
+import type { FencingEvent } from '../runtime/resources/fencing/fence-history.ts'
+import { remarksOn, roleTexts } from '../runtime/resources/status/state-text.ts'
+import type {
+  FailedOperation,
+  NodeStatus,
+  ResourceStatus,
+  ResourcesStatus,
+} from '../runtime/resources/status/status.ts'
 
 const titles: Readonly<Record<NodeStatus['is'], string>> = {
   online: 'Online',

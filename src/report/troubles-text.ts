@@ -1,4 +1,4 @@
-import type { ResourcesStatus } from '../runtime/resources/status.ts'
+import type { ResourcesStatus } from '../runtime/resources/status/status.ts'
 import { problemTexts } from './resources-text.ts'
 
 const maxListed = 10

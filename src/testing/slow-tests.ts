@@ -1,6 +1,6 @@
 /** The test files that take seconds, except for some broad ones. `npm test` leaves them to `npm run test:slow`, which CI runs too. */
 export const slowTests: readonly string[] = [
-  'conformance/checker/explain/explain.test.ts',
+  'conformance/checker/shadows/explain.test.ts',
   'conformance/checker/traces/conform.test.ts',
   'conformance/checker/traces/cuts.test.ts',
   'conformance/checker/traces/releases.test.ts',

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
-import type { History, Step } from './history/history.ts'
 import type { Coverage, Judgement } from './judgement.ts'
 import type { HistoryChecker } from './linked-release.ts'
+import type { History, Step } from './model-runs/history.ts'
 
 /** The run of a user's own machines. With gaps, it is checked twice: all nodes up to the first gap, and the nodes without a gap throughout. */
 export class OwnRun {

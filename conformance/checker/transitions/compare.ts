@@ -1,10 +1,10 @@
 import type { Action } from '../../../gen/policy/state.ts'
 import { actionText, type LoggedTransition, stepText, type TransitionLog } from '../../../src/diagnose/transitions.ts'
+import { stepsOf } from '../../../src/policy/crm-simulate/transition-summary.ts'
 import type { Decision } from '../../../src/policy/decide.ts'
 import { fenceAction } from '../../../src/policy/graph/fencing.ts'
 import { allPrimitives, hostName, resourceAt } from '../../../src/policy/lookup.ts'
 import { longName, nameAction } from '../../../src/policy/names.ts'
-import { stepsOf } from '../../../src/policy/simulation/transition-summary.ts'
 
 export interface Difference {
   readonly line: number

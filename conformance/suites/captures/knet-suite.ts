@@ -6,8 +6,8 @@ import { type WireMachines, wireMachinesOf } from '../../checker/captures/check.
 import { checkCaptureFile, readRing } from '../../checker/captures/check-file.ts'
 import type { KnetTimeline } from '../../checker/captures/knet/timeline.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
-import { explainCapture } from '../../checker/explain/explain.ts'
-import { totals } from '../../checker/explain/report.ts'
+import { explainCapture } from '../../checker/shadows/explain.ts'
+import { totals } from '../../checker/shadows/report.ts'
 import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { captureFiles, checkMutants, checkThinned } from './suite.ts'
 

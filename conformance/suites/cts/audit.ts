@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
+import type { ResourcesStatus } from '../../../src/runtime/resources/status/status.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { namesOf } from '../services/cluster.ts'
 import type { DrivenCluster } from './cluster.ts'

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs'
 import type { Random } from '../../../src/core/random.ts'
 import { ask } from '../../../src/runtime/control/control.ts'
-import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
+import type { ResourcesStatus } from '../../../src/runtime/resources/status/status.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { Lab } from '../../lab/hosts/lab.ts'
 import { toolOverSocket } from '../../lab/hosts/muster.ts'

@@ -59,7 +59,7 @@ const newMessage: readonly (readonly [string, string, string])[] = [
     `        if protocol > ${protocolVersion} { emit Announce(msg: Greeting) }\n$&`,
   ],
   [
-    'src/runtime/resources/versions.ts',
+    'src/runtime/resources/nodes/versions.ts',
     'handlerFor: kind => (',
     `$&kind === 'Announced' ? ({ word, from }: any) => word.kind === 'Greeting' && log('version', '${greeting} ' + from) : `,
   ],

@@ -116,13 +116,13 @@ const transports: Faults = {
 
 const agents: Faults = {
   stop_never_runs: {
-    file: 'resources/jobs.ts',
+    file: 'resources/actions/jobs.ts',
     edits: { "job.task === 'expect'": "$& || job.task === 'stop'" },
     workload: 'resources',
     shows: { rule: 'agentResult', why: /stop of .* never ran/ },
   },
   start_runs_twice: {
-    file: 'resources/jobs.ts',
+    file: 'resources/actions/jobs.ts',
     edits: { 'const [ended, settling] =': "if (job.task === 'start') await throttle.run(operation, delay); $&" },
     workload: 'resources',
     shows: { rule: 'agentCalled', why: /ran again for the start/ },
@@ -140,13 +140,13 @@ const agents: Faults = {
     shows: { rule: 'agentTimeout', why: /start of slow/ },
   },
   failed_fencing_succeeds: {
-    file: 'resources/fencing.ts',
+    file: 'resources/fencing/fencing.ts',
     edits: { 'succeeded(status, code)': 'status === statuses.done' },
     workload: 'fencing',
     shows: { rule: 'agentResult', why: /reboot of stuck .* counts as done/ },
   },
   wrong_node_fenced: {
-    file: 'resources/fencing.ts',
+    file: 'resources/fencing/fencing.ts',
     edits: { 'target: { name, id }': 'target: { name: cluster().cib.nodes.items[here()].name, id }' },
     workload: 'fencing',
     shows: { rule: 'agentCalled', why: /told to reboot alpha/ },
@@ -174,7 +174,7 @@ const translations: Faults = {
     shows: { rule: 'agentInput', why: /did not get folder/ },
   },
   timeout_ignores_cib: {
-    file: 'resources/calls.ts',
+    file: 'resources/actions/calls.ts',
     edits: { 'meta.timeout ?? job.timeout': '20_000' },
     workload: 'resources',
     shows: { rule: 'agentTimeout', why: /start of slow got a timeout of 20000 ms/ },

@@ -1,7 +1,7 @@
 import { type Element, readXml, within } from '../../../src/formats/cib/xml.ts'
+import { simulationText } from '../../../src/policy/crm-simulate/simulate.ts'
 import { actionsOf, type Decision, dotText } from '../../../src/policy/decide.ts'
 import { scoresText } from '../../../src/policy/scores.ts'
-import { simulationText } from '../../../src/policy/simulation/simulate.ts'
 import type { SchedulerTest } from './corpus.ts'
 
 /** Compares one aspect of a decision with Pacemaker's, and returns the missing (-) and surplus (+) lines. */

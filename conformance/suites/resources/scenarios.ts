@@ -1,6 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
+import type { ResourcesStatus } from '../../../src/runtime/resources/status/status.ts'
 import { cibOf, type Resource } from './cib.ts'
 import { type Nodes, names, type Snapshot } from './nodes.ts'
 import { password } from './secrets.ts'

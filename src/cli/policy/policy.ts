@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs'
 import { masked } from '../../formats/cib/secrets.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { compileBriefly } from '../../policy/compile-briefly.ts'
+import type { Request, Simulation } from '../../policy/crm-simulate/simulate.ts'
 import { actionsOf, type Decision, decide, dotText } from '../../policy/decide.ts'
 import { dated } from '../../policy/effective-time.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { scoresText } from '../../policy/scores.ts'
-import type { Request, Simulation } from '../../policy/simulation/simulate.ts'
 import { changesOf, nodeChanges, summaryText } from '../../policy/summary.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { cibFrom, type Source } from './source.ts'
@@ -70,7 +70,7 @@ function lacksStatus(root: Element): boolean {
 }
 
 async function simulated(name: string, root: Element, now: number, options: PolicyOptions): Promise<number> {
-  const { simulate, reportOf } = await import('../../policy/simulation/simulate.ts')
+  const { simulate, reportOf } = await import('../../policy/crm-simulate/simulate.ts')
   const { printXml } = await import('../../formats/cib/print-xml.ts')
   const simulation = simulate(root, now, options)
   const { decision, outcome } = simulation

@@ -1,4 +1,4 @@
-import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
+import type { FencingEvent } from '../../runtime/resources/fencing/fence-history.ts'
 import type { Ask } from '../shared/live.ts'
 
 /** Returns a function that lists the nodes fenced since this call. The status would miss a node that has rejoined. */

@@ -1,5 +1,5 @@
 import { shellWord } from '../../core/shell.ts'
-import type { ResourceStatus, ResourcesStatus } from '../../runtime/resources/status.ts'
+import type { ResourceStatus, ResourcesStatus } from '../../runtime/resources/status/status.ts'
 import type { Change } from './change.ts'
 
 // The goals that `--wait` checks in the idle cluster after each command.

@@ -1,6 +1,6 @@
 import { type PlacementChange, placementChanges } from '../../report/placement-changes.ts'
-import type { ActionCount } from '../../runtime/resources/action-counts.ts'
-import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import type { ActionCount } from '../../runtime/resources/status/action-counts.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status/status.ts'
 import type { Ask } from '../shared/live.ts'
 
 /** Returns a function that lists what has happened to resources since this call: changes of placement, restarts and reloads. */

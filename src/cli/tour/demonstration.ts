@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/machine.ts'
 import { answerOf, type NodeProcess, Timeout } from '../../launch/processes.ts'
 import { until } from '../../launch/until.ts'
 import type { Status } from '../../runtime/control/event-log.ts'
-import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status/status.ts'
 import { type Deployment, prepareDeployment } from './deployment.ts'
 
 /** The result of the failover demonstration. `wrong` lists its failures. */

@@ -1,9 +1,9 @@
 import { activeNodeOf, promoted } from '../../../gen/policy/state.ts'
 import { failCountOn } from '../../../gen/policy/unpack/failures.ts'
+import { stepsOf } from '../../policy/crm-simulate/transition-summary.ts'
 import type { Decision } from '../../policy/decide.ts'
 import { allPrimitives, hostAt, hostName, lineage, resourceAt } from '../../policy/lookup.ts'
 import { longName } from '../../policy/names.ts'
-import { stepsOf } from '../../policy/simulation/transition-summary.ts'
 
 /** A primitive that a transition takes out of service on a node, temporarily or permanently. */
 export interface Disruption {

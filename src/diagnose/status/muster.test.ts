@@ -4,7 +4,7 @@ import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { looksLikeStatusPart } from '../../formats/cib/recognise.ts'
 import { fenceHistoryText, resourcesText } from '../../report/resources-text.ts'
 import { printStatus } from '../../report/status-text.ts'
-import { failureText } from '../../runtime/resources/log-texts.ts'
+import { failureText } from '../../runtime/resources/log/log-texts.ts'
 import { troublesIn } from './status.ts'
 
 function printed({ b = {}, db = {}, ...rest }) {

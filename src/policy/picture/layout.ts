@@ -1,8 +1,8 @@
+import type { Executed } from '../crm-simulate/execution.ts'
 import type { Decision } from '../decide.ts'
 import { fenceAction } from '../graph/fencing.ts'
 import { resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
-import type { Executed } from '../simulation/execution.ts'
 
 /** One action in the drawing, or several that are drawn as one. */
 export interface Box {

@@ -1,5 +1,5 @@
 import type { Element } from '../../formats/cib/xml.ts'
-import { type Request, type Simulation, simulate } from '../simulation/simulate.ts'
+import { type Request, type Simulation, simulate } from '../crm-simulate/simulate.ts'
 import { decided, type Parts } from './small-cib.ts'
 
 export const now = 1_700_000_000

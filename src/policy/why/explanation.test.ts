@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Request } from '../simulation/simulate.ts'
+import type { Request } from '../crm-simulate/simulate.ts'
 import { pairs, played, running } from '../testing/simulated.ts'
 import { dummy, type Parts } from '../testing/small-cib.ts'
 import { explanationsOf } from './explanation.ts'

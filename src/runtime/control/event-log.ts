@@ -33,7 +33,7 @@ export interface Status {
   readonly satellites?: Readonly<Record<string, NodeId | null>>
   /** Over knet: each link to each peer. */
   readonly links?: readonly LinkStatus[]
-  /** On a ring node with a CIB: why the cluster cannot do its job now (`resources/health.ts`). */
+  /** On a ring node with a CIB: why the cluster cannot do its job now (`resources/status/health.ts`). */
   readonly problems?: readonly { readonly kind: string; readonly text: string }[]
   /** Absent if recording is off. */
   readonly traces?: TracesStatus

@@ -1,8 +1,8 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Status } from '../control/event-log.ts'
 import type { Health } from '../control/metrics-server.ts'
-import type { ResourcesStatus } from '../resources/status.ts'
-import { ownRoleOf } from '../resources/status-resources.ts'
+import type { ResourcesStatus } from '../resources/status/status.ts'
+import { ownRoleOf } from '../resources/status/status-resources.ts'
 
 export interface HealthSources {
   readonly status: () => Status

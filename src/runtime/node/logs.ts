@@ -3,8 +3,8 @@ import type { SchedulerState } from '../../../gen/policy/state.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { type Conditions, conditionLines, conditionsOf } from '../resources/condition-lines.ts'
-import { decisionLines } from '../resources/decision-lines.ts'
+import { type Conditions, conditionLines, conditionsOf } from '../resources/log/condition-lines.ts'
+import { decisionLines } from '../resources/log/decision-lines.ts'
 
 /** Logs the actions of each transition and their reasons. Every node computes the transitions, so every log has them. */
 export function decisionLog(log: Log): Listener {

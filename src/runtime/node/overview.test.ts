@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { resourcesText } from '../../report/resources-text.ts'
 import { seed, usually } from '../../testing/random.ts'
-import { notJoinedText } from '../resources/state-text.ts'
+import { notJoinedText } from '../resources/status/state-text.ts'
 import { type Observed, overviewOf } from './overview.ts'
 
 const names = ['alpha', 'beta', 'gamma']

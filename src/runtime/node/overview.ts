@@ -3,9 +3,9 @@ import type { NodeId } from '../../core/machine.ts'
 import { masked } from '../../formats/cib/secrets.ts'
 import { verdictText } from '../../trace/rechecks.ts'
 import type { Status } from '../control/event-log.ts'
-import type { FencingEvent } from '../resources/fence-history.ts'
-import { absenceOf, notJoinedText, remarksOn, roleTexts } from '../resources/state-text.ts'
-import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status.ts'
+import type { FencingEvent } from '../resources/fencing/fence-history.ts'
+import { absenceOf, notJoinedText, remarksOn, roleTexts } from '../resources/status/state-text.ts'
+import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status/status.ts'
 
 type Tone = 'good' | 'warning' | 'bad' | 'quiet'
 /** A cell is always rendered as text, never as HTML. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type Element, readXml } from '../../formats/cib/xml.ts'
 import type { ToolName } from '../protocol/tool-requests.ts'
-import type { FencingEvent } from '../resources/fence-history.ts'
+import type { FencingEvent } from '../resources/fencing/fence-history.ts'
 import { meta, trial, withIds } from '../resources/testing/cib.ts'
 import { fileTarget, runTool } from './run-tool.ts'
 import type { Output } from './tool.ts'

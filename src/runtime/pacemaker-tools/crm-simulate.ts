@@ -1,4 +1,4 @@
-import { reportOf, simulate } from '../../policy/simulation/simulate.ts'
+import { reportOf, simulate } from '../../policy/crm-simulate/simulate.ts'
 import { exit, ToolError } from './exit.ts'
 import { defineTool, type Tool } from './tool.ts'
 

@@ -1,5 +1,5 @@
 import { type Tag, tag } from '../../formats/cib/print-xml.ts'
-import type { FencingEvent } from '../resources/fence-history.ts'
+import type { FencingEvent } from '../resources/fencing/fence-history.ts'
 
 /** As stonith_admin: `reboot of op3 successful: delegate=op1, client=operator, origin=op1, completed='2026-12-25 18:22:37Z'`. */
 export function historyLine(event: FencingEvent, verbose: boolean): string {

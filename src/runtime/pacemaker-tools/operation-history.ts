@@ -1,9 +1,9 @@
 import { failCountOn } from '../../../gen/policy/unpack/failures.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import type { Status } from '../../policy/crm-simulate/cluster-status.ts'
+import type { Scope } from '../../policy/crm-simulate/scope.ts'
 import { allPrimitives, hostAt, resourceAt } from '../../policy/lookup.ts'
 import { longName } from '../../policy/names.ts'
-import type { Status } from '../../policy/simulation/cluster-status.ts'
-import type { Scope } from '../../policy/simulation/scope.ts'
 
 /** An `lrm_rsc_op` of the status section. */
 export interface RecordedOperation {

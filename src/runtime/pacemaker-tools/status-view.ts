@@ -1,6 +1,6 @@
-import type { Status } from '../../policy/simulation/cluster-status.ts'
-import type { Scope } from '../../policy/simulation/scope.ts'
-import type { FencingEvent } from '../resources/fence-history.ts'
+import type { Status } from '../../policy/crm-simulate/cluster-status.ts'
+import type { Scope } from '../../policy/crm-simulate/scope.ts'
+import type { FencingEvent } from '../resources/fencing/fence-history.ts'
 import { exit, ToolError } from './exit.ts'
 
 const summary = ['stack', 'dc', 'times', 'counts', 'maint-mode'] as const

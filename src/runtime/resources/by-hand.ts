@@ -5,9 +5,9 @@ import { featureSet } from '../../policy/graph/attributes.ts'
 import { codes, statuses } from './agents/operation.ts'
 import type { ManualResult } from './agents/run.ts'
 import type { ResourceContext } from './context.ts'
-import { readingMetadata } from './fencing.ts'
+import { readingMetadata } from './fencing/fencing.ts'
+import { topologyOf } from './fencing/topology.ts'
 import { parametersOf } from './operations.ts'
-import { topologyOf } from './topology.ts'
 
 /** Calls of agents on this node that an operator asks for. The controller does not learn their results. */
 export interface ByHand {

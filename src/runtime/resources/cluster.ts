@@ -19,7 +19,7 @@ import { limitationsOf } from '../../policy/support/limitations.ts'
 import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { encrypted } from '../../trace/encrypted.ts'
 import { textOf } from '../../trace/values.ts'
-import { correctionsOf, isMachine, type Member, namesOf, withNodesOf } from './node-names.ts'
+import { correctionsOf, isMachine, type Member, namesOf, withNodesOf } from './nodes/node-names.ts'
 
 export type { Member }
 

@@ -15,8 +15,8 @@ import { mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import { provideExterns } from '../../spec-loader/externs/machines.ts'
 import { configureNode } from '../control/configure.ts'
 import { clusterOf, type Member } from './cluster.ts'
-import { membersFor } from './nodelist.ts'
-import { resourcesStatus } from './status.ts'
+import { membersFor } from './nodes/nodelist.ts'
+import { resourcesStatus } from './status/status.ts'
 import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
 
 type Fields = Readonly<Record<string, Value>>

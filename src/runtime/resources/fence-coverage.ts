@@ -8,10 +8,10 @@ import { List, rec } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { printable } from './agents/results.ts'
 import { nameIn } from './cluster.ts'
+import { configuredTopologies } from './fencing/topology.ts'
 import { machineState } from './machines.ts'
 import { abridgedList } from './remote/dispatch.ts'
-import type { ResourceStatus } from './status-resources.ts'
-import { configuredTopologies } from './topology.ts'
+import type { ResourceStatus } from './status/status-resources.ts'
 
 /* What the fence devices of a CIB cannot do, as far as is known without calling them. */
 

@@ -26,14 +26,14 @@ import { parsed } from './cib/changes.ts'
 import { type Consent, createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
-import { wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
-import { membersFor } from './nodelist.ts'
+import { wantedCibNotes } from './nodes/introductions.ts'
+import { membersFor } from './nodes/nodelist.ts'
+import { versionNotes } from './nodes/versions.ts'
 import { slowMembersMs, stableRingMs } from './patience.ts'
 import type { CostCheck } from './planning/plan-cost.ts'
-import { resourcesStatus } from './status.ts'
+import { resourcesStatus } from './status/status.ts'
 import { noSpaceText } from './storage.ts'
-import { versionNotes } from './versions.ts'
 
 export interface Requests extends Listener {
   readonly ask: (request: ClusterRequest) => Json | Promise<Json>

@@ -16,8 +16,8 @@ import type { Request } from '../protocol/request.ts'
 import { printable } from './agents/results.ts'
 import { nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
-import type { Inheritance } from './inherited.ts'
 import { instanceOf } from './operations.ts'
+import type { Inheritance } from './records/inherited.ts'
 import type { Requests } from './requests.ts'
 
 type ConfirmRequest = Extract<Request, { readonly do: 'resources-confirm-role' }>

@@ -3,8 +3,8 @@ import { expect, test, vi } from 'vitest'
 import { realFiles } from '../host/files.ts'
 import { failing, replaceCalls, scratchFolder } from '../testing/disk.ts'
 import { sbdRuns } from './agents/sbd.ts'
-import { openRecords } from './records.ts'
-import { sbdNodes } from './sbd-nodes.ts'
+import { sbdNodes } from './fencing/sbd-nodes.ts'
+import { openRecords } from './records/records.ts'
 import { emptyMemory, recordsContext } from './testing/records.ts'
 
 test('a list that cannot be updated is removed, so that a restart does not rely on an sbd that has stopped', () => {

@@ -12,7 +12,6 @@ import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
-import type { LocalConditions } from './health.ts'
 import { machineState } from './machines.ts'
 import { patienceOf } from './patience.ts'
 import { planLimitsOf } from './planning/limits.ts'
@@ -20,6 +19,7 @@ import { checkPlanCost, storedCostWarnings } from './planning/plan-cost.ts'
 import type { Planner } from './planning/planner.ts'
 import { createResources, type WithTools } from './resources.ts'
 import { expectedCalls } from './second-reading/expected-calls.ts'
+import type { LocalConditions } from './status/health.ts'
 
 export interface ResourceServiceOptions {
   readonly folder: string

@@ -7,7 +7,7 @@ import { epochOf } from './cib/export.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import type { RequestsOptions } from './requests.ts'
-import { isIdle } from './status.ts'
+import { isIdle } from './status/status.ts'
 import { stopNeeds } from './tickets/stop-needs.ts'
 
 /** Reports the state of the site to the ticket member on this machine. */

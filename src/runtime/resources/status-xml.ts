@@ -18,7 +18,7 @@ import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import { instanceOf } from './operations.ts'
-import { type Lock, locksOf } from './shutdown-locks.ts'
+import { type Lock, locksOf } from './status/shutdown-locks.ts'
 
 type Values = Readonly<Record<string, string | number | boolean | null | undefined>>
 type Shown = 'clear' | 'masked'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { type Random, random } from '../../core/random.ts'
 import { factsOf } from './cib.ts'
+import { request } from './hosts/system.ts'
 import { runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
 import { shippedSpec } from './spec.ts'
-import { request } from './system.ts'
 import { pair } from './testing/pair.ts'
 import type { Machine, World } from './world.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { request } from './hosts/system.ts'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
-import { request } from './system.ts'
 import { keptTrial } from './testing/kept-run.ts'
 import { seedOf } from './testing/seeds.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { request } from './hosts/system.ts'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
-import { request } from './system.ts'
 import { pair } from './testing/pair.ts'
 
 const spec = await shippedSpec()

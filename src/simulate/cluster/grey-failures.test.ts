@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { resourcesStatus } from '../../runtime/resources/status.ts'
+import { resourcesStatus } from '../../runtime/resources/status/status.ts'
 import { factsOf } from './cib.ts'
 import { runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'

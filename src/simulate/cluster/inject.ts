@@ -4,11 +4,11 @@ import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { doubt } from './conditions.ts'
 import { plantForeignState } from './foreign-state.ts'
+import { pauseMachine, stopProcess } from './hosts/pauses.ts'
+import { whenRunning } from './hosts/system.ts'
 import type { Operator } from './operator.ts'
-import { pauseMachine, stopProcess } from './pauses.ts'
 import { editMembers } from './registry-files.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
-import { whenRunning } from './system.ts'
 import {
   endProcess,
   folders,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
-import { spares } from './draw-life-cycle.ts'
+import { spares } from './draw/life-cycle.ts'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'

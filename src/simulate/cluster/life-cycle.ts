@@ -5,8 +5,8 @@ import type { NodeConf } from '../../formats/corosync-conf.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
 import { clusterAt, replicatorAt } from './daemon-state.ts'
 import { foreignResource } from './foreign-state.ts'
+import { request, whenRunning } from './hosts/system.ts'
 import type { Fault } from './schedule.ts'
-import { request, whenRunning } from './system.ts'
 import {
   endProcess,
   folders,

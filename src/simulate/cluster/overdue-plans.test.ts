@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { factsOf } from './cib.ts'
+import { request } from './hosts/system.ts'
 import { runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
 import { shippedSpec } from './spec.ts'
-import { request } from './system.ts'
 import { keptRun } from './testing/kept-run.ts'
 import type { Machine, World } from './world.ts'
 

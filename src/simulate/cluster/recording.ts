@@ -6,8 +6,8 @@ import type { FileChange, Files } from '../../runtime/host/files.ts'
 import type { SegmentFiles } from '../../runtime/host/segment-files.ts'
 import { fileCallWitness, witnessFileCall } from '../../runtime/host/witness.ts'
 import type { FileCall } from '../../trace/observations.ts'
-import { changeInPool } from './delays.ts'
-import { failure } from './disk.ts'
+import { changeInPool } from './hosts/delays.ts'
+import { failure } from './hosts/disk.ts'
 import { faultOn, type Machine, type Process, type World } from './world.ts'
 
 /** The segments of one recording on one machine. */

@@ -4,9 +4,9 @@ import type { BoothConf, Member } from '../../formats/booth/booth-conf.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { type MembersStatus, membersStatus } from '../../runtime/tickets/members/status.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
+import { whenRunning } from './hosts/system.ts'
 import type { Fault } from './schedule.ts'
 import { arbitrator, spareArbitrators } from './setup.ts'
-import { whenRunning } from './system.ts'
 import { endProcess, folders, type Machine, memberOf, violate, type World } from './world.ts'
 
 /** The arbitrators of each booth.conf that an operator may install. The spare ones begin with `five`. */

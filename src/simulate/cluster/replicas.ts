@@ -1,9 +1,9 @@
 /* A database whose agent writes the name of a new primary to the CIB, as that of Redis does. The replicas follow that name. */
 
 import { decrypted } from '../../trace/encrypted.ts'
-import { wasOwed } from './availability.ts'
+import { wasOwed } from './checks/availability.ts'
 import { clusterAt } from './daemon-state.ts'
-import { request } from './system.ts'
+import { request } from './hosts/system.ts'
 import { type Machine, report, type Site, violate, type World } from './world.ts'
 
 const property = 'db_REPL_INFO'

@@ -4,7 +4,7 @@ import { machineConfigs, settingsOf } from '../../runtime/control/configure.ts'
 import type { Configuration, LoadedConf } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
 import type { TransportOptions } from '../../runtime/node/transport.ts'
-import { listingOf } from '../../runtime/resources/nodelist.ts'
+import { listingOf } from '../../runtime/resources/nodes/nodelist.ts'
 import { type KnetSettings, usableKnet } from '../../runtime/ring/knet/settings.ts'
 import type { Site, World } from './world.ts'
 

@@ -5,7 +5,7 @@ import { rec } from '../../core/value.ts'
 import { watchers } from '../sim-monitors.ts'
 import { awaitsAuthority, isQuorate } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
-import { whenRunning } from './system.ts'
+import { whenRunning } from './hosts/system.ts'
 import { isRunning, type Machine, type Process, violate, type World } from './world.ts'
 
 export const satelliteMonitors = ['Bonds']

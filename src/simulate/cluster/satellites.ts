@@ -6,8 +6,8 @@ import type { System } from '../../runtime/daemon/system.ts'
 import { createGroups } from '../../runtime/groups/groups.ts'
 import { remoteService } from '../../runtime/resources/remote/service.ts'
 import { remoteMachines, satelliteMachines } from '../../spec-loader/stacks.ts'
-import { agentsOf } from './agents.ts'
-import type { Connections } from './connections.ts'
+import { agentsOf } from './hosts/agents.ts'
+import type { Connections } from './hosts/connections.ts'
 import type { Machine, Process, World } from './world.ts'
 
 /** With `preferring`, every third satellite prefers the last parent. */

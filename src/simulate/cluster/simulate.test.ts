@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { random } from '../../core/random.ts'
 import { replaceFile } from '../../runtime/host/file-work.ts'
-import { createDisk } from './disk.ts'
+import { createDisk } from './hosts/disk.ts'
 import { type Run, runSchedule } from './run.ts'
 import {
   dailyKinds,

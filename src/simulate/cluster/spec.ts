@@ -11,8 +11,8 @@ import { memberMachines } from '../../runtime/tickets/configure.ts'
 import { replicaMachines } from '../../runtime/tickets/replication/service.ts'
 import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../spec-loader/load.ts'
 import { controllerParentMachines, controllerStack, remoteMachines } from '../../spec-loader/stacks.ts'
+import { monitors } from './checks/oracle.ts'
 import type { Spec } from './daemons.ts'
-import { monitors } from './oracle.ts'
 import { satelliteMonitors } from './satellite-clients.ts'
 
 /** The generated machines, which live nodes run too. */

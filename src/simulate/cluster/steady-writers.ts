@@ -1,8 +1,8 @@
 /* Agents that write a permanent node attribute all the time, as PAF and SAP HANA's agent do in their monitors. */
 
 import type { Random } from '../../core/random.ts'
+import { request } from './hosts/system.ts'
 import type { Setup } from './setup.ts'
-import { request } from './system.ts'
 import { isRunning, type Machine, report, type World } from './world.ts'
 
 /** They write while operators apply their texts, and end so that the cluster can come to rest. */

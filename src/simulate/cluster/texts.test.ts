@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { predict } from '../../advise/cib/dry-run/predict.ts'
 import { factsOf } from './cib.ts'
+import { request } from './hosts/system.ts'
 import { runSchedule } from './run.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
-import { request } from './system.ts'
 import { pair } from './testing/pair.ts'
 
 const shipped = await shippedSpec()

@@ -12,11 +12,11 @@ import { swapped } from '../../policy/edits/swap.ts'
 import type { Edit } from '../../policy/edits/tree.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { isRefusal } from '../../runtime/control/control.ts'
-import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status/status.ts'
+import type { TextChecks } from './checks/text-checks.ts'
 import { editedLayout, isDrawn, type LayoutEdit, layoutOf, textOf, topOf } from './layouts.ts'
 import type { Submit } from './marks.ts'
 import type { Fault } from './schedule.ts'
-import type { TextChecks } from './text-checks.ts'
 import { isRunning, type Machine, violate, type World } from './world.ts'
 
 /** The node has not answered, or the client has died. */

@@ -11,7 +11,7 @@ import type { Json } from '../../trace/values.ts'
 import type { SimClock } from '../sim-clock.ts'
 import type { SimNet } from '../sim-net.ts'
 import type { CibFacts } from './cib.ts'
-import type { Disk } from './disk.ts'
+import type { Disk } from './hosts/disk.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
 import type { Setup, SiteSetup, Supply } from './setup.ts'
 

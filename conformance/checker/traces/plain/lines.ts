@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import type { Header } from '../../../../src/trace/format.ts'
 import { rawLines, readTrace } from '../../../../src/trace/read.ts'
-import { maxSteps } from '../history/history.ts'
+import { maxSteps } from '../model-runs/history.ts'
 import { type Entry, entryOf, type Place, Problem, reading } from './entries.ts'
 import { plainLinesOf } from './generated.ts'
 import { isObject, type Mapping, type Members, noMapping } from './mapping.ts'

@@ -1,6 +1,6 @@
 import type { Named, NodeId } from '../../../../src/core/machine.ts'
 import { rec } from '../../../../src/core/value.ts'
-import type { Step } from '../history/history.ts'
+import type { Step } from '../model-runs/history.ts'
 import { type Entry, member, Problem, reading } from './entries.ts'
 import { folded, named, namedIn, nodeIn } from './values.ts'
 import { type LoggedField, loggedFields, lookUp, unambiguous, type Vocabulary } from './vocabulary.ts'

@@ -4,8 +4,8 @@ import path from 'node:path'
 import { groupedBy } from '../../../../src/core/lists.ts'
 import { check } from '../../../../src/lang/check.ts'
 import { linkMachines } from '../../../../src/spec-loader/load.ts'
-import type { Specs } from '../history/specs.ts'
 import type { Judgement } from '../judgement.ts'
+import type { Specs } from '../model-runs/specs.ts'
 import { conformPlain, type PlainOptions } from '../plain/conform.ts'
 
 export async function specsOf(text: string): Promise<Specs> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-conf.ts'
-import type { Predict } from '../../../simulate/cluster/dry-runs.ts'
+import type { Predict } from '../../../simulate/cluster/checks/dry-runs.ts'
 import { type Run, runSchedule } from '../../../simulate/cluster/run.ts'
 import type { Fault } from '../../../simulate/cluster/schedule.ts'
 import { drawTrial } from '../../../simulate/cluster/simulate.ts'

@@ -3,7 +3,7 @@ import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { keepingStandby } from '../../../policy/edits/standby.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
-import type { CheckedRequest, Predict } from '../../../simulate/cluster/dry-runs.ts'
+import type { CheckedRequest, Predict } from '../../../simulate/cluster/checks/dry-runs.ts'
 import { dryRun, type Proposal } from './dry-run.ts'
 
 type CibQuery = (request: object) => Promise<Proposal & { readonly cib: Element }>

@@ -4,7 +4,7 @@ import { nearest } from '../../../formats/nearest.ts'
 import { WrongRequest } from '../../../policy/wrong-request.ts'
 import { stateFolder } from '../../../runtime/control/state-folder.ts'
 import type { Request } from '../../../runtime/protocol/request.ts'
-import { agentRequests, type MetadataAnswer } from '../../../runtime/resources/agent-requests.ts'
+import { agentRequests, type MetadataAnswer } from '../../../runtime/resources/actions/agent-requests.ts'
 import { whyNoUnit } from '../../../runtime/resources/agents/unit-names.ts'
 import { type Ask, type NodeRequest, nodeAt } from '../../shared/live.ts'
 

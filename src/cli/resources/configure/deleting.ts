@@ -5,7 +5,7 @@ import type { Element } from '../../../formats/cib/xml.ts'
 import { handedOver } from '../../../policy/edits/succession.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import { pendingText } from '../../../runtime/resources/operator/wait.ts'
-import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
+import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status/status.ts'
 import { type Ask, requestTimeoutMs } from '../../shared/live.ts'
 
 function activeAmong({ resources }: ResourcesStatus, ids: readonly string[]): ResourceStatus[] {

@@ -1,11 +1,11 @@
 import path from 'node:path'
 import { concealing, isSecretName, isWebhook } from '../../../formats/cib/secrets.ts'
+import { limitConcurrency } from '../actions/concurrency-limit.ts'
 import { baseEnvironment } from '../agents/environment.ts'
 import { type AgentSystem, type RunControl, runProgram } from '../agents/program.ts'
 import { resultOf } from '../agents/results.ts'
 import { systemPath } from '../agents/run.ts'
 import { realAgents } from '../agents/system.ts'
-import { limitConcurrency } from '../concurrency-limit.ts'
 import type { Alert } from './configured.ts'
 import type { AlertEvent } from './events.ts'
 

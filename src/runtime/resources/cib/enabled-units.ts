@@ -1,9 +1,9 @@
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
 import { lineage } from '../../../../gen/cluster/recovery.ts'
+import { metadataCallFor } from '../actions/metadata.ts'
 import { codes } from '../agents/operation.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
-import { metadataCallFor } from '../metadata.ts'
 
 const timeout = 5_000
 

@@ -5,7 +5,7 @@ import { withStandby } from '../../../policy/edits/standby.ts'
 import { patchedSource } from '../../../spec-loader/externs/cib-delta.ts'
 import { nameIn } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
-import { withNodesOf } from '../node-names.ts'
+import { withNodesOf } from '../nodes/node-names.ts'
 
 /** Attributes of the root element that describe the state of a cluster rather than its configuration. */
 const volatileAttributes: ReadonlySet<string> = new Set([

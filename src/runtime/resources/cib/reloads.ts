@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
 import { parameterChange } from '../../../../gen/cluster/reload.ts'
 import { setOf } from '../../../core/value.ts'
-import { type agentMetadata, metadataCallFor } from '../metadata.ts'
+import { type agentMetadata, metadataCallFor } from '../actions/metadata.ts'
 import { parametersOf, startParametersOf } from '../operations.ts'
 
 /** For a dry run: those of the `changed` resources that would reload instead of restarting, according to this node's agents. */

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
 import { grouped } from '../../../policy/lookup.ts'
+import { type agentMetadata, metadataCallFor } from '../actions/metadata.ts'
 import { printable } from '../agents/results.ts'
-import { type agentMetadata, metadataCallFor } from '../metadata.ts'
 import { parametersOf } from '../operations.ts'
 import { abridgedList } from '../remote/dispatch.ts'
 

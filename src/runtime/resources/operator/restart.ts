@@ -5,7 +5,7 @@ import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
 import type { Failure } from '../../protocol/errors.ts'
 import type { Editor, EditRequest } from '../cib/editor.ts'
 import type { Result } from '../requests.ts'
-import type { ResourceStatus } from '../status.ts'
+import type { ResourceStatus } from '../status/status.ts'
 import { asChange } from './edits.ts'
 import { type NodeView, pendingText, until } from './wait.ts'
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../../host/clock.ts'
 import type { Result } from '../requests.ts'
-import type { ResourcesStatus } from '../status.ts'
+import type { ResourcesStatus } from '../status/status.ts'
 
 /** The view of a node that waiting and restarting need. */
 export interface NodeView {

@@ -1,5 +1,5 @@
 import { decrypted, encryptedLike } from '../../../trace/encrypted.ts'
-import type { Call } from '../calls.ts'
+import type { Call } from '../actions/calls.ts'
 
 /** The data that a parent adds to a job, since a satellite has no CIB. */
 interface Supply extends Pick<Call, 'ofResource' | 'attributes'> {

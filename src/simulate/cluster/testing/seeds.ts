@@ -1,5 +1,5 @@
 import { random } from '../../../core/random.ts'
-import { drawSetup } from '../draw-setup.ts'
+import { drawSetup } from '../draw/setup.ts'
 
 /** The first seed whose cluster has such a summary. It draws the cluster as `drawTrial` does, but compiles no CIB. */
 export function seedOf(summary: RegExp): number {
