@@ -44,11 +44,25 @@ function labelOf(folder: string): string {
 
 /** Every `.mu` below a folder, in the order of their paths. The names of the files begin with `label`. */
 export function readSources(folder: string, label = labelOf(folder), prefix = ''): Source[] {
+  return listSources(folder, label, prefix).map(one => one.read())
+}
+
+/** A spec of a folder. Reading all shipped specs would take a tenth of a small check, so each is read when it is first needed. */
+interface Listed {
+  readonly module: string
+  readonly read: () => Source
+}
+
+function listSources(folder: string, label = labelOf(folder), prefix = ''): Listed[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw Object.assign(new Error(`${folder} is not a folder of specs`), { code: 'MUSTER_NO_SPECS' })
   return [...specFilesIn(folder)]
     .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
-    .map(name => sourceOf(`${folder}/${name}`, prefix + name.slice(0, -'.mu'.length), `${label}/${name}`))
+    .map(name => {
+      const module = prefix + name.slice(0, -'.mu'.length)
+      let source: Source | undefined
+      return { module, read: () => (source ??= sourceOf(`${folder}/${name}`, module, `${label}/${name}`)) }
+    })
 }
 
 /** The text of a spec, or of a file beside the specs. Throws with the file's name if it cannot be read or decoded. */
@@ -80,11 +94,13 @@ export async function loadPortable(folder = specFolder()): Promise<Specs> {
 
 /** Loads only the given modules and those that they use. */
 export async function loadUsed(folder: string, ...from: readonly Source[]): Promise<Specs> {
-  return loadClosure(folder, readSources(folder), from)
+  return loadClosure(folder, listSources(folder), from)
 }
 
-async function loadClosure(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
-  const specs = await loadSources(withLibrary(closure(all, roots), folder))
+async function loadClosure(folder: string, listed: readonly Listed[], roots: readonly Source[]): Promise<Specs> {
+  const specs = await loadSources(withLibrary(closureAmong(listed, roots), folder))
+  if (specs.diagnostics.length === 0) return specs
+  const all = listed.map(one => one.read())
   const isLeftOut = (one: Source): boolean =>
     !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text)
   const isDoubtful = (warning: Diagnostic) =>
@@ -101,8 +117,10 @@ function mayRefute({ text }: Source, { code, message }: Diagnostic): boolean {
 /** Loads files from any folder, with the modules that they use from the project of the first. */
 export async function loadFiles(files: readonly Source[], folder?: string): Promise<Specs> {
   const home = folder ?? specFolder(path.dirname(files[0]?.file ?? '.'))
-  const known = readSources(home)
-  const roots = files.map(file => known.find(one => one.text === file.text) ?? file)
+  const known = listSources(home)
+  const isListedAs = (file: Source, one: Listed): boolean =>
+    path.basename(one.module) === path.parse(file.file).name && one.read().text === file.text
+  const roots = files.map(file => known.find(one => isListedAs(file, one))?.read() ?? file)
   return loadClosure(home, known, roots)
 }
 
@@ -112,21 +130,21 @@ export async function loadFiles(files: readonly Source[], folder?: string): Prom
  * The examples are searched last, so that they hide no other model and are read only when needed.
  */
 export async function loadModels(names: readonly string[], folder?: string): Promise<Specs> {
-  const among = (home: string, sources: readonly Source[]): Promise<Specs> | undefined => {
-    const roots = names.flatMap(name => sources.find(one => declaresModel(one, name)) ?? [])
+  const among = (home: string, sources: readonly Listed[]): Promise<Specs> | undefined => {
+    const roots = names.flatMap(name => sources.find(one => declaresModel(one.read(), name))?.read() ?? [])
     return roots.length > 0 && roots.length === names.length ? loadClosure(home, sources, roots) : undefined
   }
   for (const home of new Set(folder === undefined ? [specFolder(), shippedFolder()] : [folder])) {
-    const found = among(home, readSources(home))
+    const found = among(home, listSources(home))
     if (found) return found
   }
   if (folder !== undefined || names.length === 0) return loadSpecs(folder)
-  const examples = readSources(path.join(packageRoot(), examplesFolder), examplesFolder, 'examples/')
-  return among(specFolder(), [...readSources(specFolder()), ...examples]) ?? loadSpecs()
+  const examples = listSources(path.join(packageRoot(), examplesFolder), examplesFolder, 'examples/')
+  return among(specFolder(), [...listSources(specFolder()), ...examples]) ?? loadSpecs()
 }
 
 export function declaresModel({ text }: Source, name: string): boolean {
-  return /^\w+$/.test(name) && new RegExp(`^[ \\t]*model\\s+${name}\\b`, 'm').test(text)
+  return /^\w+$/.test(name) && text.includes(name) && new RegExp(`^[ \\t]*model\\s+${name}\\b`, 'm').test(text)
 }
 
 /** Sources of a folder, and after them the modules of the library that they use. */
@@ -134,8 +152,7 @@ export function withLibrary(sources: readonly Source[], folder: string): readonl
   if (path.resolve(folder) === shippedFolder()) return sources
   const own = new Set(sources.map(one => one.module))
   if (sources.every(one => usesOf(one).every(module => own.has(module)))) return sources
-  const library = readSources(shippedFolder(), `${libraryFiles}spec`, libraryModules)
-  return closure([...library, ...sources], sources)
+  return closureAmong(listSources(shippedFolder(), `${libraryFiles}spec`, libraryModules), sources)
 }
 
 /** Parses and checks exactly these sources. */
@@ -177,17 +194,23 @@ export async function parsedSource(one: Source): Promise<Source & Parsed> {
 
 /** These modules, and those that they use, directly or not. */
 export function closure(sources: readonly Source[], roots: readonly Source[]): Source[] {
-  const all = new Map(sources.map(one => [one.module, one]))
+  const listed = sources.map(one => ({ module: one.module, read: () => one }))
+  return closureAmong(listed, roots)
+}
+
+function closureAmong(listed: readonly Listed[], roots: readonly Source[]): Source[] {
+  const all = new Map(listed.map(one => [one.module, one]))
   const found = new Map(roots.map(one => [one.module, one]))
   const usedBy = (source: Source): Source[] =>
     usesOf(source).flatMap(path =>
       candidateModules(path, source)
-        .flatMap(module => found.get(module) ?? all.get(module) ?? [])
+        .flatMap(module => found.get(module) ?? all.get(module)?.read() ?? [])
         .slice(0, 1),
     )
   let including: readonly (readonly [Source, Source[]])[] | undefined
   const includersOf = ({ module }: Source): Source[] => {
-    including ??= sources
+    including ??= listed
+      .map(one => one.read())
       .filter(({ text }) => text.includes('include') && /^[ \t]*include\s/m.test(text))
       .map(one => [one, usedBy(one)])
     return including.flatMap(([one, used]) => (used.some(part => part.module === module) ? [one] : []))

@@ -53,8 +53,8 @@ export function verbatimBytesOf(file: string, maxBytes: number): Uint8Array {
   const open = file === '-' ? 0 : openSync(file, 'r')
   try {
     const stats = fstatSync(open)
-    const tooLarge = new Error(`it is larger than ${maxBytes / 2 ** 20} MiB`)
-    if (stats.size > maxBytes) throw tooLarge
+    const tooLarge = (): Error => new Error(`it is larger than ${maxBytes / 2 ** 20} MiB`)
+    if (stats.size > maxBytes) throw tooLarge()
     // The operating system commits only the pages that are written.
     const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : maxBytes) + 1)
     for (let size = 0; size <= maxBytes;) {
@@ -62,7 +62,7 @@ export function verbatimBytesOf(file: string, maxBytes: number): Uint8Array {
       if (read === 0) return bytes.subarray(0, size)
       size += read
     }
-    throw tooLarge
+    throw tooLarge()
   } finally {
     if (file !== '-') closeSync(open)
   }
