@@ -3,6 +3,7 @@ import pc from 'picocolors'
 import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
+import { suitsScout } from '../explore/packed/scout.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
 import { type Admit, belongsTo, type Checkpoint, resumeNotes } from '../explore/results/checkpoint.ts'
@@ -12,10 +13,12 @@ import { defaultSearchOptions, exploring, type SearchOptions } from '../explore/
 import { isLive } from '../lang/temporal.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { type Colours, count, plain } from '../report/check-text.ts'
+import type { Source } from '../spec-loader/load.ts'
 import { releaseStates, writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
 import { drive, type Interrupt, interruptible, memoryGuard, memoryLimit, stopCondition } from './drive.ts'
 import { progressLine } from './progress.ts'
+import { scoutOf } from './scout.ts'
 import { teamOf } from './team.ts'
 import type { Watch } from './watch.ts'
 
@@ -35,6 +38,8 @@ export interface CheckLimits {
   readonly resumed?: SavedSearch
   readonly admit?: Admit
   readonly workers?: number
+  /** The specs of the model, which a second thread needs to expand its states. */
+  readonly sources?: readonly Source[]
   readonly search?: 'breadth' | 'depth'
   readonly engine?: SearchOptions['expand']
   readonly symmetry?: boolean
@@ -72,7 +77,8 @@ export async function exploreModel(
   const expected = model.expect.distinct ?? 0
   // The result does not depend on the number of threads, and more threads than processors only cost time.
   const threads = Math.min(limits.workers ?? 1, availableParallelism())
-  const team = threads === 1 ? undefined : teamOf(threads)
+  const scout = threads > 1 && limits.sources && suitsScout(closed) ? scoutOf(limits.sources, model.name) : undefined
+  const team = threads === 1 || scout ? undefined : teamOf(threads)
   const { reduce, notes } = reductionOf(model, closed, limits)
   const orbits = limits.orbits && !model.deadlock ? await orbitsOf(model, closed) : undefined
   const options = {
@@ -82,6 +88,7 @@ export async function exploreModel(
     expected,
     byField: limits.checkpoint === undefined,
     ...(team && { team }),
+    ...(scout && { scout }),
     ...(limits.resumed && { resume: limits.resumed }),
     ...(limits.admit && { admit: limits.admit }),
   }
@@ -100,6 +107,7 @@ export async function exploreModel(
   const release = (): void => {
     interrupt.release()
     team?.close()
+    scout?.close()
   }
   const found = await drive(search, now => {
     if (limits.resumed) releaseStates(limits.resumed)

@@ -1,6 +1,6 @@
 import type { Inboxes } from '../state/inbox.ts'
 import type { Parts } from '../state/parts.ts'
-import { type Layout, Overflow, type PackedField } from './layout.ts'
+import { type Layout, Overflow } from './layout.ts'
 import { netWords } from './macros.ts'
 
 /** The meaning of a message bit: the receiving node, and the id of the message among that node's inputs. */
@@ -19,11 +19,14 @@ export class Codec {
   #free: number[] = []
   /** Called whenever a message is assigned a bit. */
   onMessage: (bit: number, message: Message) => void = () => {}
+  /** The word, shift and mask of each field. Reading them from the layout's records would take most of the time of `encode`. */
+  readonly #places: Int32Array
   readonly #inboxBits = new Map<number, readonly number[]>()
 
   constructor(parts: Parts, layout: Layout) {
     this.#parts = parts
     this.layout = layout
+    this.#places = Int32Array.from(layout.fields.flatMap(({ word, shift, mask }) => [word, shift, mask]))
     this.#bits = parts.locals.map(() => new Map())
     this.#free = netWords(layout).flatMap(word =>
       [...Array(32).keys()].filter(bit => (((layout.net?.[word] ?? 0) >>> bit) & 1) === 1).map(bit => word * 32 + bit),
@@ -71,15 +74,16 @@ export class Codec {
   /** Packs a tuple into `words`, starting at `at`. */
   encode(state: Int32Array, words: Int32Array, at: number): void {
     const { layout } = this
-    const { fields } = layout
-    for (let k = 0; k < layout.words; k++) words[at + k] = k === 0 ? 1 : 0
+    const places = this.#places
+    words[at] = 1
+    for (let k = 1; k < layout.words; k++) words[at + k] = 0
     const { inboxAt, inboxes } = this.#parts
     for (let i = 0; i < state.length; i++) {
-      if (layout.net && i >= inboxAt && i < inboxAt + inboxes.length) continue
-      const { word, shift, mask } = fields[i] as PackedField
       const value = state[i] as number
-      if ((value & ~mask) !== 0) throw new Overflow(`field ${i}`)
-      words[at + word] = (words[at + word] as number) | (value << shift)
+      const to = at + (places[3 * i] as number)
+      if ((value & ~(places[3 * i + 2] as number)) === 0)
+        words[to] = (words[to] as number) | (value << (places[3 * i + 1] as number))
+      else if (!layout.net || i < inboxAt || i >= inboxAt + inboxes.length) throw new Overflow(`field ${i}`)
     }
     if (!layout.net) return
     for (let to = 0; to < inboxes.length; to++)
@@ -89,11 +93,7 @@ export class Codec {
 
   /** Decodes the fields only, and ignores message bits. */
   decodeFields(words: Int32Array, at: number, state: Int32Array): Int32Array {
-    const { fields } = this.layout
-    for (let i = 0; i < state.length; i++) {
-      const { word, shift, mask } = fields[i] as PackedField
-      state[i] = ((words[at + word] as number) >>> shift) & mask
-    }
+    for (let i = 0; i < state.length; i++) state[i] = this.field(words, at, i)
     return state
   }
 
@@ -113,8 +113,9 @@ export class Codec {
   }
 
   field(words: Int32Array, at: number, i: number): number {
-    const { word, shift, mask } = this.layout.fields[i] as PackedField
-    return ((words[at + word] as number) >>> shift) & mask
+    const places = this.#places
+    const word = words[at + (places[3 * i] as number)] as number
+    return (word >>> (places[3 * i + 1] as number)) & (places[3 * i + 2] as number)
   }
 
   #bitsOf(to: number, inbox: number): readonly number[] {

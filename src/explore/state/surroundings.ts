@@ -57,6 +57,10 @@ export class World {
     this.#mutual = mutual
   }
 
+  set onAdd(call: () => void) {
+    this.#known.onAdd = call
+  }
+
   get size(): number {
     return this.#known.size
   }

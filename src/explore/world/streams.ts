@@ -36,11 +36,10 @@ export class Streams {
   disconnect(before: number): void {
     const { n, world } = this.#parts
     const after = this.#successor.surroundings
-    for (let link = 0; link < n * n; link++) {
-      const [from, to] = [Math.floor(link / n), link % n]
-      if (!world.reaches(before, from, to) || world.reaches(after, from, to) || !this.#successor.isUp(to)) continue
-      this.#break(from, to, this.#successor.isUp(from) ? 'cut' : 'cut after its end')
-    }
+    for (let from = 0; from < n; from++)
+      for (let to = 0; to < n; to++)
+        if (world.reaches(before, from, to) && !world.reaches(after, from, to) && this.#successor.isUp(to))
+          this.#break(from, to, this.#successor.isUp(from) ? 'cut' : 'cut after its end')
   }
 
   /** Closes the connections of a node that went down. Its peers still receive its messages, and then the notice. */
