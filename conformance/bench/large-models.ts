@@ -56,7 +56,19 @@ export function benchLargeModels(write: (line: string) => void): void {
   }
 }
 
-/** Writes larger instances of two examples to `folder`. */
+const sixNodes = `model Chord {
+  nodes stable: 5 of Ring { base: { 1: [2, 3], 2: [3, 4], 3: [4, 5], 4: [5, 1], 5: [1, 2] } }
+  nodes joiners: 1 of Ring { base: {} }
+  world {
+    links stream
+    crashes at joiners
+    timer successorSilent, predecessorSilent early <= 0 unless peer down
+  }
+  always attached: forall n in alive: n.phase == Joining or exists one in n.successors: one.up
+}
+`
+
+/** Writes larger instances of three examples to `folder`. */
 function modelsIn(folder: string): Large[] {
   const resized = (file: string, edit: (text: string) => string): string => {
     const text = readFileSync(path.join(packageRoot(), 'conformance', 'examples', 'algorithms', file), 'utf8')
@@ -71,6 +83,13 @@ function modelsIn(folder: string): Large[] {
     { name: '`Register`', ...pair('register'), pan: ['-w20', '-m1000'] },
     { name: '`ThreeBrokers`', ...pair('kafka'), pan: ['-w22', '-m1000'] },
     { name: '`LockTable`', ...pair('lock-table'), options: ['-o2'], pan: ['-w22', '-m2000000'] },
+    {
+      ...pair('chord'),
+      name: '`Chord` with six nodes, without liveness',
+      model: resized('chord.mu', text => text.replace(/^model Chord \{.*/ms, sixNodes)),
+      extraStates: 1,
+      pan: ['-w22', '-m10000'],
+    },
     {
       name: '`EWD998` with balances up to 5',
       model: resized('ewd998.mu', text => text.replace('balance[sender] < 2', 'balance[sender] < 5')),

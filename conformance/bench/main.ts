@@ -34,6 +34,7 @@ import { benchSimulation } from './simulation.ts'
 import { benchSmallCheck } from './small-check.ts'
 import { benchTimeline } from './timeline.ts'
 import { benchTools } from './tools.ts'
+import { benchWorkers } from './workers.ts'
 
 /** The benchmarks of `npm run bench -- NAME…`. Only figures from one run on one machine are comparable. */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
@@ -48,6 +49,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   'cluster-simulation': () => benchClusterSimulation(line),
   delivery: () => benchDelivery(line),
   'large-models': async () => benchLargeModels(text => void process.stdout.write(`${text}\n`)),
+  workers: async () => benchWorkers(text => void process.stdout.write(`${text}\n`)),
   examples: async () => benchExamples(text => void process.stdout.write(`${text}\n`)),
   logs: () => benchLogs(line),
   mpi: () => benchMpi(text => void process.stdout.write(`${text}\n`)),
