@@ -237,7 +237,6 @@ describe('tidy', () => {
       'src/cli/main.ts',
       'conformance/bench/main.ts',
       'src/explore-runner/team-worker.ts',
-      'src/explore-runner/scout-worker.ts',
       'src/advise/corosync/matrix-worker.ts',
       'src/cli/cluster/simulate-worker.ts',
       'src/spec-loader/keep-trees.ts',

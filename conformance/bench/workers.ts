@@ -1,8 +1,8 @@
 import { median, writeFigures } from './figures.ts'
 import { measuredCheck } from './measured-check.ts'
 
-/** The models of Muster's own protocols that take over five seconds. None has a kernel. */
-const models = ['WideSatellite', 'WideTicket', 'WideRing', 'DeployedPairTwice', 'WideTrio']
+/** Two long searches of Muster's own protocols. Neither has a kernel. */
+const models = ['WideSatellite', 'DeployedPairTwice']
 const turns = 3
 
 /** Times `muster check` with two workers against one. Throws unless both find the same states. */

@@ -3,7 +3,6 @@ import pc from 'picocolors'
 import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
-import { suitsScout } from '../explore/packed/scout.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
 import { type Admit, belongsTo, type Checkpoint, resumeNotes } from '../explore/results/checkpoint.ts'
@@ -13,12 +12,10 @@ import { defaultSearchOptions, exploring, type SearchOptions } from '../explore/
 import { isLive } from '../lang/temporal.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { type Colours, count, plain } from '../report/check-text.ts'
-import type { Source } from '../spec-loader/load.ts'
 import { releaseStates, writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
 import { drive, type Interrupt, interruptible, memoryGuard, memoryLimit, stopCondition } from './drive.ts'
 import { progressLine } from './progress.ts'
-import { scoutOf } from './scout.ts'
 import { teamOf } from './team.ts'
 import type { Watch } from './watch.ts'
 
@@ -38,8 +35,6 @@ export interface CheckLimits {
   readonly resumed?: SavedSearch
   readonly admit?: Admit
   readonly workers?: number
-  /** The specs of the model, which a second thread needs to expand its states. */
-  readonly sources?: readonly Source[]
   readonly search?: 'breadth' | 'depth'
   readonly engine?: SearchOptions['expand']
   readonly symmetry?: boolean
@@ -77,8 +72,7 @@ export async function exploreModel(
   const expected = model.expect.distinct ?? 0
   // The result does not depend on the number of threads, and more threads than processors only cost time.
   const threads = Math.min(limits.workers ?? 1, availableParallelism())
-  const scout = threads > 1 && limits.sources && suitsScout(closed) ? scoutOf(limits.sources, model.name) : undefined
-  const team = threads === 1 || scout ? undefined : teamOf(threads)
+  const team = threads === 1 ? undefined : teamOf(threads)
   const { reduce, notes } = reductionOf(model, closed, limits)
   const orbits = limits.orbits && !model.deadlock ? await orbitsOf(model, closed) : undefined
   const options = {
@@ -88,7 +82,6 @@ export async function exploreModel(
     expected,
     byField: limits.checkpoint === undefined,
     ...(team && { team }),
-    ...(scout && { scout }),
     ...(limits.resumed && { resume: limits.resumed }),
     ...(limits.admit && { admit: limits.admit }),
   }
@@ -107,7 +100,6 @@ export async function exploreModel(
   const release = (): void => {
     interrupt.release()
     team?.close()
-    scout?.close()
   }
   const found = await drive(search, now => {
     if (limits.resumed) releaseStates(limits.resumed)

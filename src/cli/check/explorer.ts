@@ -28,8 +28,8 @@ export async function prepareSearch(
     const { spreadExplorer } = await import('../../explore-runner/mpi/spread-models.ts')
     return { explorable, explore: spreadExplorer(leader, explorable, resumed) }
   }
-  const { program, machineOf, sources } = explorable
-  const from = resumed ? { resumed, admit } : { sources }
+  const { program, machineOf } = explorable
+  const from = resumed && { resumed, admit }
   const explore: Explorer = (model, limits) =>
     exploreModel(model, program, machineOf, { ...limits, ...from }).catch(error => stoppedBy(error, model, explorable))
   return { explorable, explore }

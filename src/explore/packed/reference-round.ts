@@ -7,7 +7,6 @@ import { Overflow } from './layout.ts'
 import { logWords, recordWords } from './macros.ts'
 import type { Recorder } from './recorder.ts'
 import type { SearchListener } from './rounds.ts'
-import type { Queue, ScoutedSpace } from './scout.ts'
 
 export interface ReferenceContext {
   readonly space: Space
@@ -17,7 +16,6 @@ export interface ReferenceContext {
   readonly listener: SearchListener
   /** It records the graph for liveness, and knows which states are new. Only those are buffered then. */
   readonly recorder: Recorder<unknown> | undefined
-  readonly scouted: ScoutedSpace | undefined
 }
 
 /**
@@ -25,7 +23,7 @@ export interface ReferenceContext {
  * the number of transitions, and the address at which the records end.
  */
 export function expandByReference(
-  { space, codec, heap, buffers, listener, recorder, scouted }: ReferenceContext,
+  { space, codec, heap, buffers, listener, recorder }: ReferenceContext,
   from: number,
   to: number,
 ): { readonly generated: number; readonly end: number } {
@@ -56,18 +54,11 @@ export function expandByReference(
     end += record
   }
 
-  const logAt = (index: number): number => (heap.words[slot.log] as number) + index * stride
-  const isEnded = (index: number): boolean => (heap.words[logAt(index) + layout.words] as number) < 0
-  const queue: Queue = {
-    count: nextNew,
-    at: index => (isEnded(index) ? undefined : codec.decode(heap.words, logAt(index), tuple)),
-  }
-
   for (; parent < to; parent++) {
-    const recorded = recorder?.begin(parent, isEnded(parent))
-    if (isEnded(parent)) continue
-    if (scouted) scouted.expand(parent, queue, visit)
-    else space.expand(recorded ?? codec.decode(heap.words, logAt(parent), tuple), visit)
+    const at = (heap.words[slot.log] as number) + parent * stride
+    const isEnded = (heap.words[at + layout.words] as number) < 0
+    const recorded = recorder?.begin(parent, isEnded)
+    if (!isEnded) space.expand(recorded ?? codec.decode(heap.words, at, tuple), visit)
   }
   return { generated, end }
 }

@@ -45,10 +45,6 @@ export class Inboxes {
     this.#id([])
   }
 
-  set onAdd(call: () => void) {
-    this.#known.onAdd = call
-  }
-
   get size(): number {
     return this.#known.all.length
   }

@@ -121,13 +121,6 @@ export class Parts {
     ].sort((a, b) => b.size - a.size)
   }
 
-  /** `call` is called before a part gets an id or a reducer runs. If it throws, the tables stay as they are. */
-  watch(call: () => void): void {
-    for (const one of [this.world, ...this.inboxes, ...this.locals.flatMap(one => [one.states, one.inputs])])
-      one.onAdd = call
-    for (const one of [this.monitors, ...this.locals]) one.beforeNewStep = call
-  }
-
   /** Whether an input of the operator has ever had an effect on a node. */
   ran(node: number, operator: number): boolean {
     const local = this.locals[node]

@@ -57,10 +57,6 @@ export class World {
     this.#mutual = mutual
   }
 
-  set onAdd(call: () => void) {
-    this.#known.onAdd = call
-  }
-
   get size(): number {
     return this.#known.size
   }

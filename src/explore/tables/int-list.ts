@@ -13,29 +13,15 @@ export class IntList {
   }
 
   push(value: number): void {
-    if (this.size === this.#values.length) this.#grow()
+    if (this.size === this.#values.length) {
+      const wider = new Int32Array(this.size * 2)
+      wider.set(this.#values)
+      this.#values = wider
+    }
     this.#values[this.size++] = value
-  }
-
-  pushAll(values: Int32Array): void {
-    while (this.size + values.length > this.#values.length) this.#grow()
-    const all = this.#values
-    const at = this.size
-    for (let i = 0; i < values.length; i++) all[at + i] = values[i] as number
-    this.size += values.length
-  }
-
-  #grow(): void {
-    const wider = new Int32Array(this.#values.length * 2)
-    wider.set(this.#values)
-    this.#values = wider
   }
 
   at(i: number): number {
     return this.#values[i] as number
-  }
-
-  set(i: number, value: number): void {
-    this.#values[i] = value
   }
 }

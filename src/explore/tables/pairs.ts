@@ -88,8 +88,6 @@ export class Interner<T, K extends string | number = string> {
   readonly #ids = new Map<K, number>()
   readonly #values: T[] = []
   #keyChars = 0
-  /** Called before a value is added. It may throw. */
-  onAdd = (): void => {}
 
   get size(): number {
     return this.#values.length
@@ -103,7 +101,6 @@ export class Interner<T, K extends string | number = string> {
   id(key: K, make: () => T): number {
     const known = this.#ids.get(key)
     if (known !== undefined) return known
-    this.onAdd()
     const value = make()
     const id = this.#values.length
     this.#ids.set(key, id)

@@ -4,8 +4,6 @@ export class Sequences {
   /** Open addressing: a hash and an id, counted from 1, in each slot. */
   #slots = new Int32Array(128)
   #items = 0
-  /** Called before an array is added. It may throw. */
-  onAdd = (): void => {}
 
   get bytes(): number {
     return this.#slots.byteLength + 56 * this.all.length + 8 * this.#items
@@ -24,7 +22,6 @@ export class Sequences {
       const id = (slots[at + 1] as number) - 1
       if (slots[at] === hash && equal(this.all[id] as readonly number[], items)) return id
     }
-    this.onAdd()
     slots[at] = hash
     slots[at + 1] = this.all.push(items)
     this.#items += items.length

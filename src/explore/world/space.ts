@@ -71,7 +71,8 @@ export class Space {
     const { orders, mayHaveRoot } = this.parts
     this.#firstRing = orders && mayHaveRoot ? new FirstRing(this.parts, this.#successor, orders) : undefined
     this.#components = new Components(this.parts, this.#successor)
-    const report = this.#report.bind(this)
+    const report = (kind: number, node: number, arg: number, outcome?: Outcome) =>
+      this.#report(kind, node, arg, outcome)
     this.#faults = new Faults(this.parts, this.#successor, this.#components, report)
     this.#ticks = this.parts.clock && new Ticks(this.parts, this.#successor, report)
     this.#schedule = new Schedule(this.parts, this.#faults, (kind, node, arg, input, surroundings) =>
@@ -94,9 +95,6 @@ export class Space {
   }
   get arms(): TimerSet {
     return this.#successor.arms
-  }
-  set arms(timers: TimerSet) {
-    this.#successor.arms = timers
   }
   get hash(): number {
     return this.#successor.hash
