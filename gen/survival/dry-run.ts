@@ -1,16 +1,20 @@
 // Written by `npm run gen` from spec/survival/dry-run.mu. Do not edit.
 
 import { $delegated } from '../../src/core/delegation.ts'
-import { concat, emptyMap, emptySet, size } from '../../src/core/ops.ts'
+import { alter, concat, emptyMap, emptySet, size } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, maker, same } from '../../src/core/value.ts'
-import { runs } from '../cluster/history-entries.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { type CleanupRequest, afterCleanup, withStoppedInDoubt } from '../cluster/cleanup.ts'
+import { mayRun, runs } from '../cluster/history-entries.ts'
 import { type AgentResult, isProbe, outcomesOf, sorted } from '../cluster/outcomes.ts'
+import { withNodeHistory } from '../cluster/peers.ts'
 import { idleInput, planTransition } from '../cluster/planner.ts'
 import { type Replan, replansAtResult, replansAtStep } from '../cluster/planner/replanning.ts'
 import type { Step, StepCommand } from '../cluster/steps.ts'
-import type { Promotion } from '../policy/cib.ts'
+import type { History, Promotion } from '../policy/cib.ts'
 import { exitOk, statusDone } from '../policy/ocf.ts'
+import { cleanUpResources } from '../survival/faults.ts'
 import type { Fencer } from '../survival/fencer.ts'
 import {
   type FencingRequest,
@@ -25,6 +29,9 @@ import {
 import type { ClusterState, Defect } from '../survival/situation.ts'
 
 /** One transition of a dry run: the plan of `cluster/planner`, executed as in `survival/reaction`. */
+
+const file = 'spec/survival/dry-run.mu'
+const { itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * `continues`: the controller plans again by itself. Otherwise the scheduler may still have actions, which wait for the next event.
@@ -47,6 +54,7 @@ export const PredictedTransitionShape: RecordShape = {
 }
 
 const PredictedTransition$ = maker<PredictedTransition>('plan', 'result', 'continues')
+const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 
 export function predictTransition(before2: ClusterState, fencer: Fencer): PredictedTransition {
@@ -54,6 +62,48 @@ export function predictTransition(before2: ClusterState, fencer: Fencer): Predic
   const plan = planWith(planned.steps, planned.transition.work)
   const result = executePlan(before2, plan, fencer)
   return PredictedTransition$({ plan, result, continues: plansAgain(planned.replans, before2, result) })
+}
+
+/**
+ * The state in which a cleanup on these hosts leaves the cluster. A probe that finds an active resource causes another plan, so all
+ * probes then count as done. Otherwise they are left to the planner, which does not always plan again when they have ended.
+ */
+export function cleanedUp(
+  cluster: ClusterState,
+  names: SortedSet<string>,
+  hosts: SortedSet<number>,
+  refresh: boolean,
+): ClusterState {
+  let cluster2: ClusterState = cluster
+  const request = CleanupRequest$({ resource: null, node: null, alone: false, refresh, task: null, interval: null })
+  const marked = mapOf<number, List<History>>(
+    hosts.items.map(
+      h => [
+        h,
+        new List<History>(
+          afterCleanup(historyAt(cluster2, h), request, names).histories.items.filter(one => one.cleanedUp),
+        ),
+      ] as const
+    ),
+  )
+  const findsActive = marked.values.some(histories => histories.items.some(one2 => mayRun(one2.outcomes)))
+  const probed = cleanUpResources(cluster2, names)
+  for (const h2 of hosts.items) {
+    const awaited = findsActive
+      ? emptySet<string>()
+      : setOf<string>(valueAt(marked, h2, '36:69').items.map(one3 => one3.name))
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, {
+        nodes: replaceAt(
+          cluster2.cib.nodes,
+          h2,
+          withNodeHistory(itemAt(probed.cib.nodes, h2, '37:45'), withStoppedInDoubt(historyAt(probed, h2), awaited)),
+          '37:5',
+        ),
+      }),
+    })
+  }
+  return cluster2
 }
 
 export function plansAgain(replans: List<Replan>, before2: ClusterState, result: TransitionResult): boolean {

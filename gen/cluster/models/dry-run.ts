@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, emptySet, indices, pairs, size, union } from '../../../src/core/ops.ts'
+import { alter, emptySet, indices, pairs, size, toSet, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -33,8 +33,8 @@ import { type NodeHistory, awaitsComparison, withOutdatedParameters } from '../.
 import { $hashes } from '../../hashes.ts'
 import type { History, OpHistoryEntry } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
-import { predictTransition } from '../../survival/dry-run.ts'
-import { asRecorded, cleanUpResources } from '../../survival/faults.ts'
+import { cleanedUp, predictTransition } from '../../survival/dry-run.ts'
+import { asRecorded } from '../../survival/faults.ts'
 import type { Device, Fencer } from '../../survival/fencer.ts'
 import { historyAt, maxTransitions, storeHistory } from '../../survival/reaction.ts'
 import { type ClusterState, withNodeFlag } from '../../survival/situation.ts'
@@ -83,15 +83,17 @@ export function needingRestart(own: NodeHistory): NodeHistory {
 export function afterRequest(state2: ClusterState, wish: OperatorRequest): ClusterState {
   let state3: ClusterState = state2
   if (wish === 'Cleanup') {
-    state3 = cleanUpResources(state3, setOf<string>(['web']))
+    state3 = cleanedUp(state3, setOf<string>(['web']), toSet(indices(state3.cib.nodes)), true)
+  } else if (wish === 'CleanupHere') {
+    state3 = cleanedUp(state3, setOf<string>(['web']), setOf<number>([0]), false)
   } else if (wish === 'Standby') {
     state3 = alter(state3, {
       cib: alter(state3.cib, {
         nodes: replaceAt(
           state3.cib.nodes,
           0,
-          withNodeFlag(itemAt(state3.cib.nodes, 0, '34:51'), 'standby', true),
-          '34:16',
+          withNodeFlag(itemAt(state3.cib.nodes, 0, '35:51'), 'standby', true),
+          '35:16',
         ),
       }),
     })
@@ -110,7 +112,7 @@ export function predict(cluster: Cluster, wish: OperatorRequest): SortedSet<Role
   let continues: boolean = true as boolean
   const limit = maxTransitions(cluster.cib)
   for (let turn = 0; continues; turn++) {
-    round(turn, limit, '46:3')
+    round(turn, limit, '47:3')
     const next = predictTransition(
       state2,
       Fencer$({ levels: List.of<List<List<Device>>>(), watchdog: false, priorities: false }),
@@ -125,7 +127,7 @@ export function predict(cluster: Cluster, wish: OperatorRequest): SortedSet<Role
             actions = union(
               actions,
               setOf<RoleChange>(
-                [RoleChange$({ node: valueAt(nodes, h2, '52:49'), resource: job.name, task: job.task })],
+                [RoleChange$({ node: valueAt(nodes, h2, '53:49'), resource: job.name, task: job.task })],
               ),
             )
             break matched
@@ -212,13 +214,13 @@ const settings: Settings<ForecasterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 66, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
-  /* 1 */ { kind: 'assign', file, line: 67, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
-  /* 2 */ { kind: 'when', file, line: 71, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 3 */ { kind: 'when', file, line: 71, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 4 */ { kind: 'assign', file, line: 72, column: 5, text: 'previewed := None', field: 'previewed' },
-  /* 5 */ { kind: 'assign', file, line: 73, column: 5, text: 'unanswered := true', field: 'unanswered' },
-  /* 6 */ { kind: 'assign', file, line: 77, column: 24, text: 'unanswered := false', field: 'unanswered' },
+  /* 0 */ { kind: 'when', file, line: 67, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
+  /* 1 */ { kind: 'assign', file, line: 68, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
+  /* 2 */ { kind: 'when', file, line: 72, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 3 */ { kind: 'when', file, line: 72, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 4 */ { kind: 'assign', file, line: 73, column: 5, text: 'previewed := None', field: 'previewed' },
+  /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'unanswered := true', field: 'unanswered' },
+  /* 6 */ { kind: 'assign', file, line: 78, column: 24, text: 'unanswered := false', field: 'unanswered' },
 ]
 
 const rules: Rules<ForecasterConfig, ForecasterState> = {
@@ -243,7 +245,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
   hash: $hashes['cluster/models/dry-run.Forecaster'],
-  imports: '54a9f734f2bde4d2',
+  imports: '32ee0fea00af3c6c',
   config: settings.fields,
   phases: [],
   state: rules.state,

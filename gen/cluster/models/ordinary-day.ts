@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptySet } from '../../../src/core/ops.ts'
+import { alter, emptySet } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -31,7 +31,7 @@ import {
   type Reconfigured,
   ReconfiguredShape,
 } from '../../cluster/messages.ts'
-import { monitored, promotable, sized, unmanaged, withAddress } from '../../cluster/models/cibs.ts'
+import { monitored, promotable, sized, unmanaged, withAddress, withOneInstance } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
 import { $hashes } from '../../hashes.ts'
@@ -43,11 +43,34 @@ import { taskNotify, taskStart, taskStop } from '../../policy/ocf.ts'
  */
 
 const file = 'spec/cluster/models/ordinary-day.mu'
-const { int } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
 /** A promotable clone, and an address that starts after its promotion. */
 export function database(count: number): Cluster {
   return withAddress(promotable(sized(count), false))
+}
+
+/** A promotable clone with one instance, whose first node has the highest promotion score. */
+export function singlePrimary(): Cluster {
+  let cluster: Cluster = withOneInstance(promotable(sized(2), false))
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      nodes: replaceAt(
+        cluster.cib.nodes,
+        0,
+        alter(itemAt(cluster.cib.nodes, 0, '312:3'), {
+          promotions: replaceAt(
+            itemAt(cluster.cib.nodes, 0, '312:3').promotions,
+            0,
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '312:3').promotions, 0, '312:3'), { score: 1000 }),
+            '312:3',
+          ),
+        }),
+        '312:3',
+      ),
+    }),
+  })
+  return cluster
 }
 
 export interface NoEndlessNotifyingConfig {}

@@ -146,6 +146,7 @@ export type OperatorRequest =
   | 'Standby'
   | 'Shutdown'
   | 'Cleanup'
+  | 'CleanupHere'
   | 'Grant'
   | 'Lease'
   | 'Revoke'
@@ -187,6 +188,7 @@ export const OperatorRequestShape: EnumShape = {
     { name: 'Standby', fields: [] },
     { name: 'Shutdown', fields: [] },
     { name: 'Cleanup', fields: [] },
+    { name: 'CleanupHere', fields: [] },
     { name: 'Grant', fields: [] },
     { name: 'Lease', fields: [] },
     { name: 'Revoke', fields: [] },
@@ -357,11 +359,11 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 68, column: 32, text: 'latestCommit := Some(commit)', field: 'latestCommit' },
-  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 74, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
-  /* 4 */ { kind: 'if', file, line: 75, column: 8, text: 'not blank' },
+  /* 0 */ { kind: 'assign', file, line: 69, column: 32, text: 'latestCommit := Some(commit)', field: 'latestCommit' },
+  /* 1 */ { kind: 'assign', file, line: 71, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 2 */ { kind: 'assign', file, line: 72, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 75, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 4 */ { kind: 'if', file, line: 76, column: 8, text: 'not blank' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -729,7 +731,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '258:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '259:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -742,7 +744,7 @@ function finish(x: TrialsWork): void {
       ending: AgentResult$({
         status: statusDone,
         code,
-        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '272:13'),
+        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '273:13'),
         reason: '',
       }),
     }))
@@ -816,66 +818,66 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 188, column: 8, text: 'job.task in { taskStart, taskStop }' },
-  /* 1 */ { kind: 'assign', file, line: 189, column: 7, text: 'address := job.task == taskStart', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 204, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 246, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 247, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 248, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 251, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 252, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 257, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 258, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 259, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'where', file, line: 278, column: 15, text: 't == taskStart' },
-  /* 12 */ { kind: 'where', file, line: 279, column: 15, text: 't == taskPromote' },
-  /* 13 */ { kind: 'where', file, line: 280, column: 15, text: 't == taskDemote' },
-  /* 14 */ { kind: 'where', file, line: 281, column: 15, text: 't == taskStop' },
-  /* 15 */ { kind: 'assign', file, line: 284, column: 5, text: 'active := task != taskStop', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 285, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
-  /* 17 */ { kind: 'when', file, line: 144, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 18 */ { kind: 'assign', file, line: 145, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 19 */ { kind: 'assign', file, line: 146, column: 5, text: 'active := false', field: 'active' },
-  /* 20 */ { kind: 'assign', file, line: 147, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 21 */ { kind: 'assign', file, line: 148, column: 5, text: 'address := false', field: 'address' },
-  /* 22 */ { kind: 'assign', file, line: 149, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 23 */ { kind: 'assign', file, line: 150, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 24 */ { kind: 'when', file, line: 151, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 25 */ { kind: 'if', file, line: 156, column: 8, text: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 158, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 27 */ { kind: 'if', file, line: 161, column: 8, text: 'job.name == "address"' },
-  /* 28 */ { kind: 'if', file, line: 165, column: 8, text: 'job.name != "web" and job.task != taskStart' },
-  /* 29 */ { kind: 'when', file, line: 168, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 30 */ { kind: 'if', file, line: 171, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
-  /* 31 */ { kind: 'if', file, line: 173, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
-  /* 32 */ { kind: 'assign', file, line: 179, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 33 */ { kind: 'if', file, line: 180, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
-  /* 34 */ { kind: 'assign', file, line: 180, column: 53, text: 'definition := planned', field: 'definition' },
-  /* 35 */ { kind: 'if', file, line: 181, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 182, column: 7, text: 'died := false', field: 'died' },
-  /* 37 */ { kind: 'assign', file, line: 183, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 38 */ { kind: 'assign', file, line: 209, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 39 */ { kind: 'assign', file, line: 210, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 40 */ { kind: 'assign', file, line: 213, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 41 */ { kind: 'assign', file, line: 214, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 42 */ { kind: 'when', file, line: 226, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 43 */ { kind: 'assign', file, line: 227, column: 5, text: 'fails := true', field: 'fails' },
-  /* 44 */ { kind: 'when', file, line: 231, column: 10, text: 'doing is Some(job) and job.task != taskMonitor', reason: 'no action is in flight' },
-  /* 45 */ { kind: 'when', file, line: 231, column: 33, text: 'job.task != taskMonitor', reason: 'no action is in flight' },
-  /* 46 */ { kind: 'when', file, line: 235, column: 10, text: 'doing is Some(job) and not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
-  /* 47 */ { kind: 'when', file, line: 235, column: 33, text: 'not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
-  /* 48 */ { kind: 'when', file, line: 237, column: 10, text: 'isTruthful(job, ending, isActive, if acted then job.task == taskPromote else promoted)', reason: 'the contract forbids it' },
-  /* 49 */ { kind: 'assign', file, line: 239, column: 5, text: 'doing := None', field: 'doing' },
-  /* 50 */ { kind: 'if', file, line: 241, column: 8, text: 'acted' },
-  /* 51 */ { kind: 'if', file, line: 242, column: 8, text: 'failed(job, ending)' },
-  /* 52 */ { kind: 'assign', file, line: 288, column: 13, text: 'fails := true', field: 'fails' },
-  /* 53 */ { kind: 'when', file, line: 290, column: 10, text: 'active', reason: 'it does not run' },
-  /* 54 */ { kind: 'assign', file, line: 292, column: 5, text: 'died := true', field: 'died' },
-  /* 55 */ { kind: 'assign', file, line: 293, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 56 */ { kind: 'when', file, line: 297, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 57 */ { kind: 'assign', file, line: 298, column: 5, text: 'died := false', field: 'died' },
-  /* 58 */ { kind: 'assign', file, line: 299, column: 5, text: 'active := true', field: 'active' },
-  /* 59 */ { kind: 'assign', file, line: 300, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 189, column: 8, text: 'job.task in { taskStart, taskStop }' },
+  /* 1 */ { kind: 'assign', file, line: 190, column: 7, text: 'address := job.task == taskStart', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 205, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 247, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 248, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 249, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 252, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 253, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 258, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 259, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 260, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'where', file, line: 279, column: 15, text: 't == taskStart' },
+  /* 12 */ { kind: 'where', file, line: 280, column: 15, text: 't == taskPromote' },
+  /* 13 */ { kind: 'where', file, line: 281, column: 15, text: 't == taskDemote' },
+  /* 14 */ { kind: 'where', file, line: 282, column: 15, text: 't == taskStop' },
+  /* 15 */ { kind: 'assign', file, line: 285, column: 5, text: 'active := task != taskStop', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 286, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
+  /* 17 */ { kind: 'when', file, line: 145, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 18 */ { kind: 'assign', file, line: 146, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 19 */ { kind: 'assign', file, line: 147, column: 5, text: 'active := false', field: 'active' },
+  /* 20 */ { kind: 'assign', file, line: 148, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 21 */ { kind: 'assign', file, line: 149, column: 5, text: 'address := false', field: 'address' },
+  /* 22 */ { kind: 'assign', file, line: 150, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 23 */ { kind: 'assign', file, line: 151, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 24 */ { kind: 'when', file, line: 152, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 25 */ { kind: 'if', file, line: 157, column: 8, text: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 159, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 27 */ { kind: 'if', file, line: 162, column: 8, text: 'job.name == "address"' },
+  /* 28 */ { kind: 'if', file, line: 166, column: 8, text: 'job.name != "web" and job.task != taskStart' },
+  /* 29 */ { kind: 'when', file, line: 169, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 30 */ { kind: 'if', file, line: 172, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
+  /* 31 */ { kind: 'if', file, line: 174, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
+  /* 32 */ { kind: 'assign', file, line: 180, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 33 */ { kind: 'if', file, line: 181, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
+  /* 34 */ { kind: 'assign', file, line: 181, column: 53, text: 'definition := planned', field: 'definition' },
+  /* 35 */ { kind: 'if', file, line: 182, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 183, column: 7, text: 'died := false', field: 'died' },
+  /* 37 */ { kind: 'assign', file, line: 184, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 38 */ { kind: 'assign', file, line: 210, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 39 */ { kind: 'assign', file, line: 211, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 40 */ { kind: 'assign', file, line: 214, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 41 */ { kind: 'assign', file, line: 215, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 42 */ { kind: 'when', file, line: 227, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 43 */ { kind: 'assign', file, line: 228, column: 5, text: 'fails := true', field: 'fails' },
+  /* 44 */ { kind: 'when', file, line: 232, column: 10, text: 'doing is Some(job) and job.task != taskMonitor', reason: 'no action is in flight' },
+  /* 45 */ { kind: 'when', file, line: 232, column: 33, text: 'job.task != taskMonitor', reason: 'no action is in flight' },
+  /* 46 */ { kind: 'when', file, line: 236, column: 10, text: 'doing is Some(job) and not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
+  /* 47 */ { kind: 'when', file, line: 236, column: 33, text: 'not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
+  /* 48 */ { kind: 'when', file, line: 238, column: 10, text: 'isTruthful(job, ending, isActive, if acted then job.task == taskPromote else promoted)', reason: 'the contract forbids it' },
+  /* 49 */ { kind: 'assign', file, line: 240, column: 5, text: 'doing := None', field: 'doing' },
+  /* 50 */ { kind: 'if', file, line: 242, column: 8, text: 'acted' },
+  /* 51 */ { kind: 'if', file, line: 243, column: 8, text: 'failed(job, ending)' },
+  /* 52 */ { kind: 'assign', file, line: 289, column: 13, text: 'fails := true', field: 'fails' },
+  /* 53 */ { kind: 'when', file, line: 291, column: 10, text: 'active', reason: 'it does not run' },
+  /* 54 */ { kind: 'assign', file, line: 293, column: 5, text: 'died := true', field: 'died' },
+  /* 55 */ { kind: 'assign', file, line: 294, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 56 */ { kind: 'when', file, line: 298, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 57 */ { kind: 'assign', file, line: 299, column: 5, text: 'died := false', field: 'died' },
+  /* 58 */ { kind: 'assign', file, line: 300, column: 5, text: 'active := true', field: 'active' },
+  /* 59 */ { kind: 'assign', file, line: 301, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1066,6 +1068,22 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
         }),
       }),
     }))
+  } else if (wish === 'CleanupHere') {
+    x.emit(SubmitRequest$({
+      kind: 'Ask',
+      id,
+      order: CleanUp$({
+        kind: 'CleanUp',
+        cleanup: CleanupRequest$({
+          resource: 'web',
+          node: self,
+          alone: false,
+          refresh: false,
+          task: null,
+          interval: null,
+        }),
+      }),
+    }))
   } else if (wish === 'Grant') {
     x.emit(SubmitRequest$({
       kind: 'Ask',
@@ -1094,7 +1112,7 @@ function onRequestAnswered(x: ConsoleWork, { id, done: done2 }: RequestAnswered)
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '354:66'), '354:59')])),
+      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '356:66'), '356:59')])),
     )
   }
 }
@@ -1110,7 +1128,7 @@ function replace(x: ConsoleWork, given2: Cluster): void {
 
 /** Each change of parameters has its own label. */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '349:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '351:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -1124,9 +1142,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 325, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 354, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 354, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 326, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 356, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 356, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1227,9 +1245,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 366, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 368, column: 49, text: 'job.task != taskStart or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 369, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 368, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 370, column: 49, text: 'job.task != taskStart or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 371, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {

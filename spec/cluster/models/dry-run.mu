@@ -1,7 +1,7 @@
 /// An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/dry-run`).
 
-use survival/dry-run: predictTransition
-use survival/faults: asRecorded, cleanUpResources
+use survival/dry-run: cleanedUp, predictTransition
+use survival/faults: asRecorded
 use survival/fencer: Fencer
 use survival/reaction: historyAt, maxTransitions, storeHistory
 use survival/situation: ClusterState, withNodeFlag
@@ -30,7 +30,8 @@ fn needingRestart(own: NodeHistory): NodeHistory {
 /// The state in which a request on the first node leaves the cluster, before the cluster reacts.
 fn afterRequest(inout state: ClusterState, wish: OperatorRequest) {
   match wish {
-    Cleanup => cleanUpResources(state, { "web" })
+    Cleanup => cleanedUp(state, { "web" }, toSet(indices(state.cib.nodes)), true)
+    CleanupHere => cleanedUp(state, { "web" }, { 0 }, false)
     Standby => state.cib.nodes[0] := withNodeFlag(state.cib.nodes[0], "standby", true)
     _ => for h in indices(state.cib.nodes) {
       storeHistory(state, h, needingRestart(historyAt(state, h)))

@@ -305,3 +305,38 @@ model DryRuns of ClusterGuarantees {
   sometimes predicts: DryRunHolds.outstanding != {}
   expect holds, distinct 13_207
 }
+
+/// A promotable clone with one instance, whose first node has the highest promotion score.
+fn singlePrimary(): Cluster {
+  var cluster = withOneInstance(promotable(sized(2), false))
+  cluster.cib.nodes[0].promotions[0].score := 1_000
+  return cluster
+}
+
+/// The start has failed on that node, and the operator cleans up there. Its score counts only after the probe, so the
+/// healthy primary stays until the next event, as the dry run says.
+model DryRunOfCleanup {
+  nodes favoured: 1 of Previewing {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: singlePrimary(), comparesPlans: false },
+    Trials { broken: { taskStart } },
+    Replicator { comparesDigests: false }
+  }
+  nodes other: 1 of Previewing {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: singlePrimary(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream
+    timers early <= 0
+    operator Preview(wish in { CleanupHere }) at { 1 } <= 1
+  }
+  monitors ActiveOnce, DryRunHolds, SoundPlans
+  begins failedOver: 2.Trials.promoted and 1.own.failures != [] and 1.idle and 2.idle
+  always allAsPredicted: 1.idle and 2.idle and not 1.unanswered implies DryRunHolds.outstanding == {}
+  always staysPromoted: 2.Trials.promoted
+  sometimes cleaned: DryRunHolds.predicted != None and 1.idle and 1.own.failures == []
+  expect holds, distinct 26
+}

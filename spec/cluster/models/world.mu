@@ -48,6 +48,7 @@ type OperatorRequest as "Wish" =
   | Standby
   | Shutdown
   | Cleanup
+  | CleanupHere
   | Grant
   | Lease
   | Revoke
@@ -339,6 +340,7 @@ machine Console {
       Standby => emit ChangeCib(id, change: InStandby(self))
       Shutdown => emit SubmitRequest(id, order: RequestShutdown)
       Cleanup => emit SubmitRequest(id, order: CleanUp(CleanupRequest(resource: Some("web"), refresh: true)))
+      CleanupHere => emit SubmitRequest(id, order: CleanUp(CleanupRequest(resource: Some("web"), node: Some(self))))
       Grant => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: true, standby: false))
       Lease => emit SubmitRequest(id, order: LeaseTicket(ticket: "shop", validFor: 10s, standby: false))
       FenceFirst => emit SubmitRequest(id, order: Fence(node: 1, action: "reboot"))

@@ -1,7 +1,8 @@
 /// Faults that keep the controller from coming to rest, or let it act before it knows a resource's state.
 
 use cluster/controller: Controller
-use cluster/models/ordinary-day: PromotedAfterProbe
+use cluster/models/dry-run: Forecaster
+use cluster/models/ordinary-day: DryRunOfCleanup, PromotedAfterProbe
 use cluster/models/settling: BothPromotionsFail, NewAgentProbed, PromotionBacksOff, RefreshedAfterRestartByHand,
   RestartKeepsAttribute, RevokeBesideRestart
 
@@ -47,4 +48,16 @@ mutant PauseNeverEnds of Controller on PromotionBacksOff {
 mutant BestNodesAlternate of Controller on BothPromotionsFail {
   change `noteFailedPromotion(from, job.name)` to ``
   caught by pauses
+}
+
+/// The dry run takes the probes of a cleanup for done, and predicts a move that the controller leaves to the next event.
+mutant PredictsBeyondProbe of Forecaster on DryRunOfCleanup {
+  change `if findsActive then` to `if true then`
+  caught by allAsPredicted
+}
+
+/// A plan follows each probe that makes a promotion score count, so a cleanup moves a healthy primary.
+mutant CleanupMovesPrimary of Controller on DryRunOfCleanup {
+  change `and not probesFullyPromoted(s, work)` to ``
+  caught by staysPromoted
 }

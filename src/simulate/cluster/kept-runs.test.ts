@@ -193,3 +193,9 @@ test('a disabled resource stops, although the group that depends on it has an un
   expect((await play(untilDisabled(spec))).property).toBeUndefined()
   expect((await play(untilDisabled(idle))).property).toBe('recovers')
 })
+
+test('the dry run of a cleanup knows that a promotion score counts only after the probe', async () => {
+  const { property, log } = await play({ ...keptTrial('score-behind-cleanup', spec), predict })
+  expect(property).toBeUndefined()
+  expect(log).toMatch(/cleanup node db on a2.*the dry run predicts: nothing/s)
+})

@@ -7,7 +7,8 @@ import { cleanupEndsLock } from '../../../../gen/cluster/shutdown-locks.ts'
 import type { StepCommand } from '../../../../gen/cluster/steps.ts'
 import type { Cib } from '../../../../gen/policy/cib.ts'
 import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
-import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts'
+import { cleanedUp } from '../../../../gen/survival/dry-run.ts'
+import { applyEvent } from '../../../../gen/survival/faults.ts'
 import { type ReactionResult, violationsIn } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { type ClusterState, isUp } from '../../../../gen/survival/situation.ts'
@@ -251,11 +252,9 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
   const host = cib.nodes.items.findIndex(one => one.name === fence)
   if (cib.nodes.items.some(one => one.name === fence && isUp(one)))
     return applyEvent(start, planOf(cib).survey, site, rec({ kind: 'NodeLost' as const, host }))
-  const clean = cleanUpResources(start, setOf(cleanup?.resources ?? [])).cib.nodes
-  const nodes = cib.nodes.items.map((one, at) => {
-    if (one.name === confirmFenced) return asFenced(one)
-    return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one
-  })
+  const hosts = setOf(cib.nodes.items.flatMap((one, at) => (one.name === (cleanup?.node ?? one.name) ? at : [])))
+  const clean = cleanup ? cleanedUp(start, setOf(cleanup.resources), hosts, cleanup.refresh) : start
+  const nodes = clean.cib.nodes.items.map(one => (one.name === confirmFenced ? asFenced(one) : one))
   return rec({
     ...start,
     cib: withSafeMigrationsByDigest(withoutReplacedAgents(rec({ ...cib, nodes: new List(nodes) }))),
