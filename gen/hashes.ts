@@ -233,7 +233,7 @@ export const $hashes = {
   'ticket/properties/convergence.TicketConverges': '1a18d44d7aaa61e5534903b865e380d7057fcac217fd7bd135847ad7d66208f1',
   'ticket/properties/convergence.TicketUse': '81999814a3442e974216a272d432d74f3da20eacca4af564fbfab24dd3de1c58',
   'ticket/site-status.SiteSurvey': '08b38b90c958ead1fd50923656deb47e828fb249573bc22907c50ae1d014ca39',
-  'ticket/ticket.Ticket': 'f70a642f5a3195cb9ee3ffca695dd1ece3d83a84d3489a3c087c6e0c9c14e68f',
+  'ticket/ticket.Ticket': '6edaa37f38e6fc306267a3f0af3498d71874533e7cf00bf51cb348eeb2656435',
   'totem/envelope.Sessions': '8ab8ec82b30c9606b18398b799a1e354b9a92264a4bb80e9d01c60e3cde6911d',
   'totem/evs.Evs': '13708a1c822f4a5a6a02bd338ee516d1d2a54a7f9d20f002d119af3e82852a60',
   'totem/knet.Links': 'fa3451567af0833d07a6a0513cba8d421c171d43afcf7ab33e1c642210b13eb0',

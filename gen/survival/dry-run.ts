@@ -65,8 +65,8 @@ export function predictTransition(before2: ClusterState, fencer: Fencer): Predic
 }
 
 /**
- * The state in which a cleanup on these hosts leaves the cluster. A probe that finds an active resource causes another plan, so all
- * probes then count as done. Otherwise they are left to the planner, which does not always plan again when they have ended.
+ * The state after a cleanup on these hosts. A probe that finds an active resource causes another plan, so all probes
+ * then count as done. Otherwise they are left to the planner, which does not always plan again when they have ended.
  */
 export function cleanedUp(
   cluster: ClusterState,

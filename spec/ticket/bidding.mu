@@ -5,6 +5,22 @@ use ticket/bids: Offer, reclaims, wouldTake
 use ticket/messages: AskStatus, CandidacyChanged
 
 part of Ticket {
+  state {
+    /// This variable and the next three are copied from the latest `CandidacyChanged`.
+    offer: Offer? = None
+    value: int = 0
+    willing: bool = true
+    principal: bool = true
+  }
+  state in Leader {
+    /// The sites that would take the ticket, each with the round of its latest offer.
+    takers: map<Node, int> = {}
+    /// The sites that ask for a fail-back, each with the round in which it began to ask.
+    claims: map<Node, int> = {}
+  }
+  /// While this timer runs, a fail-back after which the ticket returned to this site is not tried again.
+  timer damping = 5 * config.expire
+
   on CandidacyChanged(offer: newOffer, value: bid, willing: isWilling, principal: actsForSite) {
     let wasSilent = isSilent()
     if newOffer != offer and phase == Follower and armed(expires) {
@@ -23,12 +39,14 @@ part of Ticket {
     if phase == Leader and not willing { release() }
     when newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked
       else "this site has no reason to start an election"
-    vacant := true
+    markVacant()
     if phase == Init and not armed(retryTimeout) { arm retryTimeout }
     if phase == Follower and not armed(retryTimeout) and not consulting { arm delay }
   }
 
   routine ownOffer(): Offer? { return if armed(abstain) then None else offer }
+
+  routine keepTakers(kept: set<Node>) { takers := takers & kept }
 
   /// Records the offer of a site, and releases the ticket for a fail-back. The site must ask in two heartbeat rounds, so that a
   /// brief contact does not move it.

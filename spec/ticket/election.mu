@@ -7,6 +7,47 @@ use ticket/messages: Reason, Refusal, RequestVote, VoteFor, Rejected, GrantTicke
   CheckEligibility, EligibilityChecked
 
 part of Ticket {
+  state {
+    votedFor: Node? = None
+    reason: Reason = TicketLost
+    /// An operator asserts, with `--immediate`, that no other site owns the ticket.
+    forced: bool = false
+    /// An election waits for `EligibilityChecked`.
+    consulting: bool = false
+    /// The site that lost or released the ticket: an election does not wait for it.
+    former: Node? = None
+    /// The number of elections that this site has conceded to a higher bidder since the ticket last had an owner.
+    deferred: int = 0
+    /// For `Registry`: the last term in which this member voted for another site or won. `votedCandidate` is the site that it chose.
+    votedTerm as "spent": int = -1
+    votedCandidate as "spentOn": Node? = None
+    /// An operator's grant waits until this site knows who the members are.
+    grantWaits: bool = false
+  }
+  state in Candidate {
+    votes: map<Node, Node> = {}
+  }
+  /// A random delay before an election, so that the sites do not all ask for votes at once.
+  timer delay = 0s .. min(1s, config.timeout)
+  /// Delays a grant while a site that does not answer may still own the ticket.
+  timer commit = config.expire + config.acquireAfter
+
+  /// The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
+  routine loseOwner(why: Reason) {
+    let last = leader
+    closeTerm()
+    become Follower
+    resetForOwner(None)
+    setHold(None)
+    if tracksVacancy() { markVacant() }
+    when isSite() else "an arbitrator only votes"
+    writeGrant(false)
+    reason := why
+    if electsEarly() and last != Some(self) { former := last }
+    // The delay separates rival candidates. With two sites, the remaining site has no rival.
+    if former is Some(_) and size(sites()) == 2 { elect(why) } else { arm delay }
+  }
+
   on delay in Follower { elect(reason) }
 
   ignore delay in Init, Candidate, Leader because "it is decided"
@@ -60,16 +101,16 @@ part of Ticket {
   }
 
   routine disown() {
-    if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }
+    if disownsWhenIneligible() and phase == Init and leader == Some(self) { setOwner(None) }
   }
 
   /// Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
   routine campaign(why: Reason) {
     consulting := false
-    if committed >= term { term := term + 1 }
-    term := max(term, votedTerm + 1, lastOwned + 1)
+    if committed >= term { raiseTerm(term + 1) }
+    raiseTerm(max(votedTerm, lastOwned) + 1)
     become Candidate
-    leader := None
+    setOwner(None)
     votedFor := Some(self)
     votes := { self: self }
     reason := why
@@ -77,12 +118,6 @@ part of Ticket {
     cancel expires
     send RequestVote(term, reason: why, lastOwned: if ordersByLastOwned() then Some(lastOwned) else None) to others()
     arm retryTimeout
-  }
-
-  /// Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
-  routine skipTo(theirs: int) {
-    term := max(term, theirs)
-    if skipsContestedTerms() { committed := term }
   }
 
   on RequestVote(term: theirs, reason: why, lastOwned: theirOwned) from peer {
@@ -127,14 +162,12 @@ part of Ticket {
   /// Votes once in each term. A site that was waiting to start its own election lets this one end first.
   routine vote(peer: Node, theirs: int) {
     let newer = theirs > term
-    if newer {
-      term := theirs
-      votedFor := None
-    }
+    raiseTerm(theirs)
+    if newer { votedFor := None }
     votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)
     if votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer) { recordVote(peer) }
     if not armed(expires) {
-      leader := None
+      setOwner(None)
       cancel lost
     }
     let own = ownOffer()
@@ -163,11 +196,23 @@ part of Ticket {
     if open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries {
       deferred := deferred + 1
       votedFor := None
-      committed := term
+      closeTerm()
       become Follower
       arm retryTimeout for 3 * config.timeout
     } else if awaited() subset keys(votes) and 2 * mine() > size(members()) {
       win()
+    }
+  }
+
+  on retryTimeout in Candidate {
+    if 2 * mine() > size(members()) {
+      win()
+    } else {
+      // Another site may have won, and will then send a heartbeat. After a tie, the same term would have the same result.
+      if 2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes) { closeTerm() }
+      become Follower
+      votedFor := None
+      arm delay
     }
   }
 
@@ -214,11 +259,8 @@ part of Ticket {
         peer
       )
       None => if result == YouOutdated {
-        become Init
-        resetForOwner(None)
-        revoked := true
-        inquireLater()
-        lastOwned := max(lastOwned, theirs)
+        becomeRevoked()
+        noteOwned(theirs)
         skipTo(theirs)
         if granted { writeGrant(false) }
         handOver()
@@ -232,21 +274,6 @@ part of Ticket {
     }
   }
 
-  /// The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
-  /// the only lease, so it can continue in a later term without an election.
-  on Rejected(result, leader: owner, term: theirs, validFor) from peer in Leader {
-    if yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s {
-      if theirs > term { noteSuccessor(peer) }
-      return
-    }
-    when catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term
-      else "the rejection answers an earlier request"
-    when left(expires) > 0s else "the lease is over"
-    skipTo(theirs + 1)
-    lastOwned := term
-    sendHeartbeat()
-  }
-
   routine win() {
     // If all sites have answered, none of them owns the ticket.
     let safe = not armed(commit) or sites() subset keys(votes)
@@ -257,9 +284,7 @@ part of Ticket {
     become Leader
     resetForOwner(Some(self))
     forced := vouched
-    revoked := false
-    committed := term
-    lastOwned := term
+    setOwnedTerm(term)
     if not safe { arm commit for waits }
     arm expires for if timesLeaseFromHeartbeat() or guardsUpdates()
       then config.expire - 2 * config.expire div config.drift
@@ -302,5 +327,17 @@ part of Ticket {
     forced := discountsBlankMembers() and not (phase == Leader and confirmed)
     cancel commit
     cancel stopping
+  }
+
+  routine dropWaitingGrant() { grantWaits := false }
+  routine endForcedGrant() { forced := false }
+
+  routine resetElection() {
+    votedFor := None
+    forced := false
+    consulting := false
+    grantWaits := false
+    former := None
+    deferred := 0
   }
 }

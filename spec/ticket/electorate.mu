@@ -5,15 +5,19 @@ use ticket/messages: Reason
 use ticket/members/signals: Electorate, KnownPeer, LeaseFacts, ElectorateChanged, CheckLease, LeaseChecked
 
 part of Ticket {
+  durable {
+    /// For `Registry`: the stored state covers every lease that this member has promised. A first start looks like a lost state folder.
+    complete: bool = false
+  }
   state {
     electorate: Electorate? = None
-    /// An operator's grant waits until this site knows who the members are.
-    grantWaits: bool = false
   }
   state in Leader {
     /// The version of the member list whose majority has confirmed the lease, or 0.
     leaseVersion: int = 0
   }
+  /// When this timer fires, every lease that was promised before the start has ended.
+  timer restartWait as "amnesia" = config.expire + config.acquireAfter
 
   fn members(): set<Node> = if electorate is Some(it) then it.voters else config.sites + config.arbitrators
   fn sites(): set<Node> = if electorate is Some(it) then it.sites else config.sites
@@ -78,15 +82,15 @@ part of Ticket {
   on ElectorateChanged(electorate: now) {
     let before = electorate ?? now
     // An acknowledgement for an earlier process must not match a heartbeat of this one.
-    if electorate == None { round := now.incarnation mod config.rounds }
+    if electorate == None { setRound(now.incarnation) }
     electorate := Some(now)
     outwaitLongerLeases(max([0s] + [it.expire + it.acquireAfter for _, it in now.peers]))
     recallPromise()
     endBlankWait()
-    if not mayOwn(self) { grantWaits := false }
+    if not mayOwn(self) { dropWaitingGrant() }
     if grantWaits and mayStand(Admin) { elect(Admin) }
     when phase == Leader else "only the owner counts acknowledgements"
-    takers := takers & now.candidates
+    keepTakers(now.candidates)
     if now.version != before.version or now.voters != before.voters {
       sendHeartbeat()
     } else if asked == Some(OfHeartbeat) {
@@ -95,6 +99,8 @@ part of Ticket {
     }
   }
 
+  on restartWait { endBlankWait() }
+
   /// Once every lease that it may have promised has ended, a blank member counts like any other.
   routine endBlankWait() {
     when isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()
@@ -102,11 +108,19 @@ part of Ticket {
     complete := true
   }
 
+  /// Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
+  routine markComplete() {
+    complete := discountsBlankMembers()
+    cancel restartWait
+  }
+
+  routine markBlank() { complete := false }
+
   /// A blank member may have promised the lease of a file with longer times than its own.
   routine outwaitLongerLeases(longest: duration) {
     when isBlank() and longest > promisedFor else "the wait covers every lease"
     arm restartWait for left(restartWait) + longest - promisedFor
-    promisedFor := longest
+    setPromisedFor(longest)
   }
 
   routine recordLeaseVersion() {

@@ -6,12 +6,16 @@ use ticket/messages: AskStatus, LongPromise, PromiseStored, Resume, beyond
 
 part of Ticket {
   state {
+    /// A floating member has received `Resume`.
+    resumed: bool = false
     /// The promise that the cluster is known to have.
     storedPromise: LongPromise? = None
   }
 
   fn longPromise(): LongPromise? =
     if config.floating then beyond(config.expire + config.acquireAfter, promisedFor, held) else None
+
+  routine forgetStoredPromise() { storedPromise := None }
 
   on PromiseStored(promise: stored) {
     if stored == longPromise() { storedPromise := stored }
@@ -20,28 +24,21 @@ part of Ticket {
   on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse, promise: stored) {
     when config.floating and not resumed else "the member has its own state"
     resumed := true
-    revoked := wasRevoked
-    revoking := wasRevoking
-    vacant := inUse and not revoked
-    if inUse or revoked { lastOwned := last }
-    if revoked {
-      term := last
-      committed := last
-      arm stopping
-    }
+    restoreHandover(wasRevoked, wasRevoking, inUse)
+    if inUse or revoked { resumeTerm(last) }
+    if revoked { arm stopping }
     if stored is Some(it) {
-      promisedFor := max(promisedFor, it.length)
-      if validFor == 0s { held := it.held }
+      setPromisedFor(max(promisedFor, it.length))
+      if validFor == 0s { setHold(it.held) }
     }
     storedPromise := stored
-    active := true
+    assumeActive()
     if principal { joinProtocol() }
     if principal and validFor > 0s and not revoked {
       // A member promises no lease to another site while its own site has the grant, so no promise was forgotten.
       markComplete()
-      granted := true
-      vacant := true
-      arm inherited for min(config.expire, validFor)
+      inheritGrant(validFor)
+      markVacant()
       elect(Reacquire)
     } else {
       writeGrant(false)
@@ -52,8 +49,8 @@ part of Ticket {
   /// partition may have promised leases until it noticed the split. A second time to stop covers that.
   routine joinProtocol() {
     become Init
-    complete := false
-    if not revoked { committed := -1 }
+    markBlank()
+    if not revoked { reopenTerms() }
     arm restartWait for 2 * promisedFor - config.expire
     if active { arm hold for max(promisedFor, config.expire + stopTime()) }
     send AskStatus to others()

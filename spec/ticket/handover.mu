@@ -2,13 +2,36 @@
 /// have stopped. After a release or a shutdown the other sites elect a new owner; after a revoke they do not.
 ///
 /// `Ticket` runs either boothd's protocol or the stricter one that is the default; a member that runs the latter is called a registry.
-/// Predicates such as `handsOverOnShutdown` and `revokesByMajority` are true only for a registry (ticket/registry-rules). The
-/// variables and timers are declared in ticket/ticket.
+/// Predicates such as `handsOverOnShutdown` and `revokesByMajority` (ticket/registry-rules) hold only for a registry.
+/// The owner that this member knows is `leader`. Its own site may have the ticket `granted`, and resources `active`.
 
 use ticket/messages: Result, Command, Progress, VoteFor, Revoke, Forward, Forwarded, RevokeTicket, ReleaseTicket,
   Answered, Declined, RevokeCompleted, HandedOver, ShutDown, MayExit, DrainTicket, SiteUnavailable, Delegate
 
 part of Ticket {
+  durable {
+    /// An operator has revoked the ticket, so no site may take it over.
+    revoked: bool = false
+    /// A revoke is waiting for the resources to stop.
+    revoking: bool = false
+    /// For `Registry`: the ticket has lost its owner, and an election is due, even after a restart.
+    vacant: bool = false
+  }
+  state {
+    /// A release waits for the resources to stop.
+    releasing: bool = false
+    /// The term whose release is still being announced.
+    released: int? = None
+    /// A shutdown waits for the resources to stop.
+    leaving: bool = false
+    /// The member has emitted `MayExit`.
+    retired: bool = false
+  }
+  /// The interval between announcements of a release.
+  timer announce = config.timeout
+  /// While this timer runs, a site that has released the ticket leaves the election to the other sites.
+  timer abstain = config.timeout * (config.retries + 1) + config.timeout
+
   routine release() {
     when not releasing else "a release is in progress"
     releasing := true
@@ -17,7 +40,7 @@ part of Ticket {
 
   on announce {
     when retry < config.retries else "the lease will expire at the members that missed the release"
-    retry := retry + 1
+    countRetry()
     announceRelease()
   }
 
@@ -47,7 +70,7 @@ part of Ticket {
     }
     if ordersByLastOwned() {
       skipTo(theirs)
-      lastOwned := max(lastOwned, theirs)
+      noteOwned(theirs)
     }
     acknowledge(OfRevoke, 0, peer)
   }
@@ -55,20 +78,31 @@ part of Ticket {
   ignore Revoke in Candidate, Leader because "this member is a candidate or the owner"
 
   routine markRevoked(last: int) {
-    committed := last
-    lastOwned := last
+    setOwnedTerm(last)
+    becomeRevoked()
+    setHold(None)
+    writeGrant(false)
+  }
+
+  routine becomeRevoked() {
     become Init
     resetForOwner(None)
-    held := None
     revoked := true
     inquireLater()
-    writeGrant(false)
+  }
+
+  /// This member has missed the first grant, or one that followed the revoke.
+  routine learnOfGrant(owned: int) {
+    revoked := false
+    vacant := true
+    noteOwned(owned)
+    if asked == Some(OfRevoke) { endRequest() }
   }
 
   /// A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
   /// resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
   on RevokeTicket {
-    grantWaits := false
+    dropWaitingGrant()
     match leader {
       _ where isSilent() => emit Declined(obstacle: NoQuorum)
       None where not vacant and not revoking and not granted => emit Answered(result: Idle)
@@ -161,7 +195,7 @@ part of Ticket {
       announceRelease()
       if not leaving { arm abstain }
       // A late copy of the release must not end a lease that this site obtains afterwards.
-      term := term + 1
+      raiseTerm(term + 1)
       emit HandedOver
     }
     if revoking and revoked and asked == None {
@@ -186,5 +220,24 @@ part of Ticket {
     leaving := false
     retired := true
     emit MayExit
+  }
+
+  routine markVacant() { vacant := true }
+  routine markReleasing() { releasing := true }
+
+  /// Ends a release and a vacancy when `leader` changes. A ticket with an owner is not revoked.
+  routine resetHandover() {
+    if leader != None { revoked := false }
+    vacant := false
+    releasing := false
+    released := None
+    cancel announce
+    cancel abstain
+  }
+
+  routine restoreHandover(wasRevoked: bool, wasRevoking: bool, inUse: bool) {
+    revoked := wasRevoked
+    revoking := wasRevoking
+    vacant := inUse and not revoked
   }
 }

@@ -28,7 +28,7 @@ part of Ticket {
   routine settleHold() {
     if asksForHold and not need().holds and confirmed {
       skipTo(term + 1)
-      lastOwned := term
+      setOwnedTerm(term)
       asksForHold := false
       holders := {}
     }
@@ -38,6 +38,9 @@ part of Ticket {
   /// What a heartbeat says about the hold. A site that does not know its need leaves the hold as it is.
   fn wantedHold(): bool? =
     if asksForHold then Some(true) else if promiseCoversStop() and measured != None then Some(false) else None
+
+  routine setHold(promised: Hold?) { held := promised }
+  routine setHolding(needed: bool) { holding := needed }
 
   routine noteHold(owner: Node, theirs: int, wanted: bool?) {
     if wanted == Some(true) and promiseCoversStop() {
@@ -61,7 +64,7 @@ part of Ticket {
   on Rejected(leader: owner, term: theirs, validFor) from peer in Init, Follower {
     when owner == Some(self) and validFor == 0s and measured != None else "this member has no request outstanding"
     when not active and not isSilent() else "the hold is still needed"
-    lastOwned := max(lastOwned, theirs)
+    noteOwned(theirs)
     send Forward(command: ToEndHold, term: theirs) to peer
   }
 

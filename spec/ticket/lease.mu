@@ -2,9 +2,38 @@
 /// `Update` then announces that lease. When the lease expires, the sites start an election.
 
 use totem/clock: ClockStepped
-use ticket/messages: Reason, Request, Heartbeat, Update, Ack, Rejected, Answered, Renewing
+use ticket/messages: Request, Heartbeat, Update, Ack, Rejected, Answered, Renewing
 
 part of Ticket {
+  durable {
+    /// For `Registry`: the longest promise that may be running. A restart assumes it, even if booth.conf now has shorter times.
+    promisedFor: duration = config.expire + config.acquireAfter
+  }
+  state {
+    round: int = 0
+  }
+  state in Leader {
+    /// A majority acknowledged a heartbeat.
+    confirmed: bool = false
+    /// The members that acknowledged an earlier heartbeat, before the first lease.
+    ackedBefore: set<Node> = {}
+    /// For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
+    unanswered: set<Node> = {}
+    /// The members that have named another owner since the last renewal.
+    deserters: set<Node> = {}
+    /// The clock has stepped since the last renewal, so the lease may have ended.
+    stepped: bool = false
+  }
+  /// The end of the owner's lease, as far as this member knows.
+  timer expires = config.expire
+  /// For `Booth`: runs after the lease has expired. When it fires, a follower treats the ticket as lost.
+  timer lost = config.acquireAfter + (if config.likeBoothd then 0s else config.renewalFreq)
+  timer renew = config.renewalFreq
+  /// Delays a grant while the site at which the ticket was revoked may still be stopping its resources.
+  timer stopping = config.acquireAfter
+  /// The lease that the owner obtains if a majority acknowledges the current heartbeat.
+  timer pendingLease as "pledge" = config.expire - 2 * config.expire div config.drift
+
   /// The site to which this member has promised a lease that is still running.
   fn promisee(): Node? = if phase == Follower and armed(expires) then leader else None
   /// Whether acknowledgements of the current heartbeat can still give this site a lease.
@@ -19,17 +48,10 @@ part of Ticket {
       if promiseCoversStop() then max(left(expires), validFor + margin)
       else if guardsUpdates() and leader == Some(owner) then max(left(expires), validFor)
       else validFor
-    let latest = if leader == Some(owner) then max(promisedTerm, theirs) else theirs
-    become Follower
-    resetForOwner(Some(owner))
-    if guardsPromisedTerm() { promisedTerm := latest }
+    acceptOwner(owner, theirs)
     if source == owner { cancel damping }
-    revoked := false
-    lastOwned := max(lastOwned, theirs)
-    term := if keepsTermsInOrder() then lastOwned else theirs
     arm expires for promised
     if granted { writeGrant(false) }
-    committed := min(committed, theirs)
     endRevoke(Redirect(owner))
     exit()
   }
@@ -54,32 +76,17 @@ part of Ticket {
     loseOwner(Reacquire)
   }
 
-  ignore expires in Init, Candidate because "no lease is running"
-
-  ignore lost in Init, Candidate because "no lease is running"
+  ignore expires, lost in Init, Candidate because "no lease is running"
 
   ignore lost in Leader because "this site is the owner"
 
-  /// The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
-  routine loseOwner(why: Reason) {
-    let last = leader
-    committed := term
-    become Follower
-    resetForOwner(None)
-    held := None
-    vacant := tracksVacancy()
-    when isSite() else "an arbitrator only votes"
-    writeGrant(false)
-    reason := why
-    if electsEarly() and last != Some(self) { former := last }
-    // The delay separates rival candidates. With two sites, the remaining site has no rival.
-    if former is Some(_) and size(sites()) == 2 { elect(why) } else { arm delay }
-  }
+  routine setRound(number: int) { round := number mod config.rounds }
+  routine setPromisedFor(length: duration) { promisedFor := length }
 
   routine sendHeartbeat() {
     if timesLeaseFromHeartbeat() {
-      takers := { n: last for n, last in takers where last == round }
-      round := (round + 1) mod config.rounds
+      keepTakers({ n for n, last in takers where last == round })
+      setRound(round + 1)
       arm pendingLease
     }
     settleHold()
@@ -96,14 +103,27 @@ part of Ticket {
     sendHeartbeat()
   }
 
-  ignore renew in Init, Follower, Candidate because "this member is not the owner"
-
   on ClockStepped in Leader {
     stepped := true
     sendHeartbeat()
   }
 
   ignore ClockStepped in Init, Follower, Candidate because "a pause only prolongs a promise"
+
+  /// The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
+  /// the only lease, so it can continue in a later term without an election.
+  on Rejected(result, leader: owner, term: theirs, validFor) from peer in Leader {
+    if yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s {
+      if theirs > term { noteSuccessor(peer) }
+      return
+    }
+    when catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term
+      else "the rejection answers an earlier request"
+    when left(expires) > 0s else "the lease is over"
+    skipTo(theirs + 1)
+    setOwnedTerm(term)
+    sendHeartbeat()
+  }
 
   /// An owner whose clocks all stood still in a pause learns only from the others that its lease has ended.
   routine noteSuccessor(peer: Node) {
@@ -125,8 +145,7 @@ part of Ticket {
     when request != OfHeartbeat or mayOwn(self) else "this site is being retired"
     when request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s
       else "the lease is over"
-    acked := acked + { peer }
-    if blank and discountsBlankMembers() and not confirmed { blanks := blanks + { peer } }
+    noteAck(peer, blank and discountsBlankMembers() and not confirmed)
     unanswered := unanswered - { peer }
     if sites() subset acked { cancel commit }
     if request == OfHeartbeat and isMajority(acked) {
@@ -147,7 +166,7 @@ part of Ticket {
       endRevoke(Success)
     }
     if members() subset acked {
-      asked := None
+      endRequest()
       cancel retryTimeout
     }
   }
@@ -164,12 +183,6 @@ part of Ticket {
   fn wereBoundTogether(): bool =
     confirmed or not discountsBlankMembers() or size(members()) <= 3 or isMajority(acked & ackedBefore)
 
-  /// Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
-  routine markComplete() {
-    complete := discountsBlankMembers()
-    cancel restartWait
-  }
-
   /// A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
   routine confirm() {
     if guardsUpdates() {
@@ -181,11 +194,11 @@ part of Ticket {
     confirmed := true
     deserters := {}
     stepped := false
-    coveredExcess := stopTime() - config.acquireAfter
+    noteCovered()
     promisedFor := config.expire + stopTime()
     recordLeaseVersion()
     if forced and granted { emit Answered(result: Success) }
-    forced := false
+    endForcedGrant()
     markComplete()
     arm renew
     beginRequest(OfUpdate)
@@ -198,20 +211,6 @@ part of Ticket {
     arm expires for left(pendingLease)
     cancel pendingLease
     useLease()
-  }
-
-  /// Passes a renewed lease on to the cluster.
-  routine useLease() {
-    cancel inherited
-    keepsGrant := false
-    if not willing { releasing := true }
-    if revoking or leaving or releasing {
-      drain()
-    } else if armed(commit) or armed(stopping) {
-      emit Answered(result: Pending)
-    } else {
-      commitTicket()
-    }
   }
 
   /// Grants the ticket in the CIB, unless the grant has to wait.
@@ -228,11 +227,9 @@ part of Ticket {
 
   on commit in Leader { commitTicket() }
 
-  ignore commit in Init, Follower, Candidate because "this member is not the owner"
-
   on stopping in Leader { commitTicket() }
 
-  ignore stopping in Init, Follower, Candidate because "this member is not the owner"
+  ignore renew, commit, stopping in Init, Follower, Candidate because "this member is not the owner"
 
   ignore pendingLease in Init, Follower, Candidate, Leader because "the lease ends by itself"
 
@@ -296,7 +293,7 @@ part of Ticket {
 
   routine acknowledge(request: Request, number: int, peer: Node) {
     when not armed(hold) else "resources may still be active here"
-    if storedPromise != longPromise() { storedPromise := None }
+    if storedPromise != longPromise() { forgetStoredPromise() }
     when storedPromise == longPromise() else "the successor of a floating member would not know of the promise"
     send Ack(
       request,

@@ -1,9 +1,53 @@
 /// The grant in the CIB of this site, and whether resources that depend on it may be active. `ticket/cib-writer` performs the writes,
 /// and decides when the resources have stopped.
 
-use ticket/messages: SiteStatus, WriteTicket, SiteReported, GrantFound, HandGrantFound
+use ticket/messages: Answered, SiteStatus, WriteTicket, SiteReported, GrantFound, HandGrantFound
 
 part of Ticket {
+  durable {
+    /// Whether the ticket is granted in the CIB of this site.
+    granted: bool = false
+    /// Resources that depend on the ticket may be active at this site.
+    active: bool = false
+    /// The state is that of booth's protocol, so the other members may still follow that.
+    spokeBooth: bool = false
+  }
+  state {
+    /// `active` dates from before the start. The computer may have rebooted since, and then no resource is left to protect.
+    unverified: bool = false
+    /// The grant from before the start stays for one lease, in which this site can renew it.
+    keepsGrant: bool = false
+  }
+  /// A former owner was part of its own majority, so it supports no other site until this timer fires or its resources have stopped.
+  timer hold = config.expire + config.acquireAfter
+  /// When this timer fires, resources that cannot be observed count as stopped.
+  timer grace = config.acquireAfter
+  /// The end of a grant from before the start.
+  timer inherited = config.expire
+
+  routine reviewStoredGrant() {
+    if granted or isBlank() and config.reports { active := true }
+    unverified := waitsForStop() and active and config.assisted
+    if withholdsVoteWhileActive() and active { arm hold for promisedFor }
+    keepsGrant := strict() and granted and (holding or spokeBooth)
+    spokeBooth := not strict()
+    if granted and not revokesOldGrant() { arm inherited } else if active { writeGrant(false) }
+  }
+
+  routine clearStoredGrant() {
+    granted := false
+    active := false
+    spokeBooth := false
+  }
+
+  routine assumeActive() { active := true }
+
+  /// Keeps a grant that the cluster already has until it expires, or until a lease replaces it.
+  routine inheritGrant(validFor: duration) {
+    granted := true
+    arm inherited for min(config.expire, validFor)
+  }
+
   /// Grants or revokes the ticket in the CIB of this site.
   routine writeGrant(grant: bool) {
     when self in config.sites else "an arbitrator has no CIB"
@@ -17,6 +61,20 @@ part of Ticket {
       cancel hold
     } else if not config.reports {
       allowForStop()
+    }
+  }
+
+  /// Passes a renewed lease on to the cluster.
+  routine useLease() {
+    cancel inherited
+    keepsGrant := false
+    if not willing { markReleasing() }
+    if revoking or leaving or releasing {
+      drain()
+    } else if armed(commit) or armed(stopping) {
+      emit Answered(result: Pending)
+    } else {
+      commitTicket()
     }
   }
 
@@ -53,10 +111,10 @@ part of Ticket {
   /// A member that knows of no owner and no revoke takes the grant as evidence that its site is the owner, and tries to reacquire it.
   on GrantFound(term: theirs, validFor) {
     if phase == Init and leader == None and not revoked {
-      leader := Some(self)
-      term := max(term, theirs)
-      committed := term
-      lastOwned := max(lastOwned, theirs)
+      setOwner(Some(self))
+      raiseTerm(theirs)
+      closeTerm()
+      noteOwned(theirs)
       arm retryTimeout
     }
     when phase != Leader else "the next renewal replaces the grant"
@@ -64,8 +122,7 @@ part of Ticket {
     if revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked {
       writeGrant(false)
     } else {
-      granted := true
-      arm inherited for min(config.expire, validFor)
+      inheritGrant(validFor)
     }
   }
 
@@ -73,9 +130,8 @@ part of Ticket {
   on HandGrantFound {
     active := true
     if keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent()) {
-      granted := true
-      vacant := true
-      arm inherited
+      inheritGrant(config.expire)
+      markVacant()
       arm hold for 2 * config.expire + stopTime()
       if phase == Init or phase == Follower { elect(Reacquire) }
     } else {

@@ -3,6 +3,9 @@
 use ticket/messages: AskStatus, MyIndex
 
 part of Ticket {
+  /// The next `AskStatus` of a site that knows of no owner.
+  timer inquiry = config.timeout * (config.retries + 1)
+
   on AskStatus from peer in Init, Follower, Leader {
     when not isSilent() else "another partition may act for this site"
     send MyIndex(
@@ -37,7 +40,7 @@ part of Ticket {
     }
     // A member without stored state learns here that an election is due.
     if tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
-      vacant := true
+      markVacant()
       skipTo(theirs)
       arm retryTimeout
     }
@@ -67,13 +70,5 @@ part of Ticket {
     when isIdle() and not isSilent() else "the ticket is known to be in use, or this member does not act for its site"
     send AskStatus to others()
     arm inquiry
-  }
-
-  /// This member has missed the first grant, or one that followed the revoke.
-  routine learnOfGrant(owned: int) {
-    revoked := false
-    vacant := true
-    lastOwned := owned
-    if asked == Some(OfRevoke) { asked := None }
   }
 }

@@ -38,6 +38,7 @@ part of Ticket {
   fn stopTime(): duration = if promiseCoversStop() then need().time else config.acquireAfter
 
   fn isCovered(): bool = covers(StopNeed(time: config.acquireAfter + coveredExcess, holds: isHeld()), need())
+  routine noteCovered() { coveredExcess := stopTime() - config.acquireAfter }
 
   /// A resource that a change has deleted may still be stopping, so only an idle cluster needs less time than before.
   on SiteMeasured(need: now, epoch, isIdle) {
@@ -84,7 +85,7 @@ part of Ticket {
   /// The new round keeps acknowledgements of an earlier need from counting for this one.
   routine announceNeed(before: StopNeed) {
     when promiseCoversStop() else "the wire has no place for it"
-    holding := need().holds
+    setHolding(need().holds)
     if armed(hold) and need().time > before.time {
       arm hold for left(hold) + need().time - before.time
     }

@@ -32,18 +32,8 @@
 /// - Liveness: after the faults end, the members agree on an owner and the service runs: `agreed` and `served`, in the models derived
 ///   from `ConvergenceRules` and `OutageRules`. `ticket/properties/convergence` states the assumptions.
 ///
-/// This file has the settings, the state, the start and retransmission. The parts are:
-///
-/// - `ticket/registry-rules`: the rules in which the registry differs from booth.
-/// - `ticket/election`: grants, candidates and votes.
-/// - `ticket/lease`: the renewal and expiry of the lease.
-/// - `ticket/stop-time` and `ticket/hold`: how long the other members wait for the owner's resources.
-/// - `ticket/handover`: revokes, releases and shutdown.
-/// - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
-/// - `ticket/status-exchange`: how a member learns the current owner.
-/// - `ticket/bidding`: offers and fail-back.
-/// - `ticket/electorate`: whose votes count, as the machine `RegistryMembers` has agreed with the other members.
-/// - `ticket/floating`: a member that runs as a resource of its site's cluster.
+/// This file has the settings, the owner and the terms, the start and retransmission. Each variable is assigned only in
+/// the file that declares it.
 
 use ticket/bids: Offer
 use ticket/messages: Reason, Request, Protocol, AskStatus, Heartbeat, Update, Revoke
@@ -105,125 +95,36 @@ machine Ticket {
   durable {
     leader: Node? = None
     term: int = 0
-    /// An operator has revoked the ticket, so no site may take it over.
-    revoked: bool = false
     /// The latest term that is known to have had an owner. With `revoked`, it is the term that the revoke ended. Failed elections raise
     /// `term` but not this, so it determines whether a revoke came before or after a grant.
     lastOwned: int = -1
-    /// Whether the ticket is granted in the CIB of this site.
-    granted: bool = false
-    /// Resources that depend on the ticket may be active at this site.
-    active: bool = false
-    /// A revoke is waiting for the resources to stop.
-    revoking: bool = false
-    /// For `Registry`: the ticket has lost its owner, and an election is due, even after a restart.
-    vacant: bool = false
-    /// For `Registry`: the stored state covers every lease that this member has promised. A first start looks like a lost state folder.
-    complete: bool = false
-    /// For `Registry`: the longest promise that may be running. A restart assumes it, even if booth.conf now has shorter times.
-    promisedFor: duration = config.expire + config.acquireAfter
-    /// The state is that of booth's protocol, so the other members may still follow that.
-    spokeBooth: bool = false
   }
   state {
     /// The latest term that had an owner, or may have had one. The next election uses a later term.
     committed: int = -1
-    votedFor: Node? = None
-    reason: Reason = TicketLost
     /// The outstanding request to all members. `acked` has the members that have acknowledged it.
     asked: Request? = None
     acked: set<Node> = {}
     retry: int = 0
-    round: int = 0
     /// The members of `acked` whose acknowledgement is `blank`.
     blanks: set<Node> = {}
-    /// An operator asserts, with `--immediate`, that no other site owns the ticket.
-    forced: bool = false
-    /// `active` dates from before the start. The computer may have rebooted since, and then no resource is left to protect.
-    unverified: bool = false
-    /// The grant from before the start stays for one lease, in which this site can renew it.
-    keepsGrant: bool = false
-    /// A shutdown waits for the resources to stop.
-    leaving: bool = false
-    /// The member has emitted `MayExit`.
-    retired: bool = false
-    /// A release waits for the resources to stop.
-    releasing: bool = false
-    /// This variable and the next three are copied from the latest `CandidacyChanged`.
-    offer: Offer? = None
-    value: int = 0
-    willing: bool = true
-    principal: bool = true
-    /// A floating member has received `Resume`.
-    resumed: bool = false
-    /// An election waits for `EligibilityChecked`.
-    consulting: bool = false
-    /// The site that lost or released the ticket: an election does not wait for it.
-    former: Node? = None
-    /// The number of elections that this site has conceded to a higher bidder since the ticket last had an owner.
-    deferred: int = 0
-    /// For `Registry`: the last term in which this member voted for another site or won. `votedCandidate` is the site that it chose.
-    votedTerm as "spent": int = -1
-    votedCandidate as "spentOn": Node? = None
-    /// The term whose release is still being announced.
-    released: int? = None
     /// The latest term for which the current lease was promised: a late message about an earlier one must not end it.
     promisedTerm as "pledged": int = 0
   }
-  state in Candidate {
-    votes: map<Node, Node> = {}
-  }
-  state in Leader {
-    /// A majority acknowledged a heartbeat.
-    confirmed: bool = false
-    /// The members that acknowledged an earlier heartbeat, before the first lease.
-    ackedBefore: set<Node> = {}
-    /// The sites that would take the ticket, each with the round of its latest offer.
-    takers: map<Node, int> = {}
-    /// The sites that ask for a fail-back, each with the round in which it began to ask.
-    claims: map<Node, int> = {}
-    /// For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
-    unanswered: set<Node> = {}
-    /// The members that have named another owner since the last renewal.
-    deserters: set<Node> = {}
-    /// The clock has stepped since the last renewal, so the lease may have ended.
-    stepped: bool = false
-  }
-  /// The end of the owner's lease, as far as this member knows.
-  timer expires = config.expire
-  /// For `Booth`: runs after the lease has expired. When it fires, a follower treats the ticket as lost.
-  timer lost = config.acquireAfter + (if config.likeBoothd then 0s else config.renewalFreq)
   /// The election timeout, and the interval between retransmissions.
   timer retryTimeout as "again" = config.timeout
-  /// A random delay before an election, so that the sites do not all ask for votes at once.
-  timer delay = 0s .. min(1s, config.timeout)
-  timer renew = config.renewalFreq
-  /// Delays a grant while a site that does not answer may still own the ticket.
-  timer commit = config.expire + config.acquireAfter
-  /// Delays a grant while the site at which the ticket was revoked may still be stopping its resources.
-  timer stopping = config.acquireAfter
-  /// The lease that the owner obtains if a majority acknowledges the current heartbeat.
-  timer pendingLease as "pledge" = config.expire - 2 * config.expire div config.drift
-  /// A former owner was part of its own majority, so it supports no other site until this timer fires or its resources have stopped.
-  timer hold = config.expire + config.acquireAfter
-  /// When this timer fires, resources that cannot be observed count as stopped.
-  timer grace = config.acquireAfter
-  /// When this timer fires, every lease that was promised before the start has ended.
-  timer restartWait as "amnesia" = config.expire + config.acquireAfter
-  /// The end of a grant from before the start.
-  timer inherited = config.expire
-  /// While this timer runs, a site that has released the ticket leaves the election to the other sites.
-  timer abstain = config.timeout * (config.retries + 1) + config.timeout
-  /// The interval between announcements of a release.
-  timer announce = config.timeout
-  /// While this timer runs, a fail-back after which the ticket returned to this site is not tried again.
-  timer damping = 5 * config.expire
-  /// The next `AskStatus` of a site that knows of no owner.
-  timer inquiry = config.timeout * (config.retries + 1)
 
-  include ticket/registry-rules
-
-  include ticket/electorate
+  include ticket/registry-rules // the rules in which the registry differs from booth
+  include ticket/electorate // whose votes count, as `RegistryMembers` has agreed with the other members
+  include ticket/floating // a member that runs as a resource of its site's cluster
+  include ticket/bidding // offers and fail-back
+  include ticket/handover // revokes, releases and shutdown
+  include ticket/site-grant // the grant in the site's CIB, and the stop of its resources
+  include ticket/status-exchange // how a member learns the current owner
+  include ticket/lease // the renewal and expiry of the lease
+  include ticket/stop-time // how long the other members wait for the owner's resources
+  include ticket/hold // a wait without an end
+  include ticket/election // grants, candidates and votes
 
   fn others(): set<Node> = members() - { self }
   fn isMajority(voters: set<Node>): bool = 2 * size(voters & members()) > size(members())
@@ -244,15 +145,10 @@ machine Ticket {
     if config.volatile or config.floating { clearStoredState() }
     when not config.floating else "a floating member waits for the state in its cluster"
     if leader is Some(_) or revoked or vacant and not isSite() { committed := term }
-    if tracksVacancy() and leader == Some(self) { vacant := true }
-    promisedFor := max(promisedFor, config.expire + config.acquireAfter)
+    if tracksVacancy() and leader == Some(self) { markVacant() }
+    setPromisedFor(max(promisedFor, config.expire + config.acquireAfter))
     if isBlank() { arm restartWait for promisedFor }
-    if granted or isBlank() and config.reports { active := true }
-    unverified := waitsForStop() and active and config.assisted
-    if withholdsVoteWhileActive() and active { arm hold for promisedFor }
-    keepsGrant := strict() and granted and (holding or spokeBooth)
-    spokeBooth := not strict()
-    if granted and not revokesOldGrant() { arm inherited } else if active { writeGrant(false) }
+    reviewStoredGrant()
     // The time of the revoke is not stored.
     if waitsAfterRevoke() and revoked { arm stopping }
     if held is Some(it) { leader := Some(it.site) }
@@ -272,55 +168,24 @@ machine Ticket {
     leader := None
     term := 0
     lastOwned := -1
-    revoked := false
-    granted := false
-    active := false
-    revoking := false
-    vacant := false
-    complete := false
-    held := None
-    holding := false
-    spokeBooth := false
-    promisedFor := config.expire + config.acquireAfter
+    restoreHandover(false, false, false)
+    clearStoredGrant()
+    markBlank()
+    setHold(None)
+    setHolding(false)
+    setPromisedFor(config.expire + config.acquireAfter)
   }
-
-  on restartWait { endBlankWait() }
-
-  include ticket/floating
-
-  include ticket/bidding
-
-  include ticket/handover
-
-  include ticket/site-grant
-
-  include ticket/status-exchange
-
-  include ticket/lease
-
-  include ticket/stop-time
-
-  include ticket/hold
 
   /// Sets the owner, and ends any election, request, lease and release in progress.
   routine resetForOwner(owner: Node?) {
     leader := owner
-    votedFor := None
     asked := None
     acked := {}
     blanks := {}
-    forced := false
-    vacant := false
     retry := 0
-    releasing := false
-    consulting := false
-    grantWaits := false
-    former := None
-    deferred := 0
-    released := None
     promisedTerm := 0
-    cancel announce
-    cancel abstain
+    resetElection()
+    resetHandover()
     cancel expires
     cancel lost
     cancel retryTimeout
@@ -331,20 +196,41 @@ machine Ticket {
     cancel inquiry
   }
 
-  include ticket/election
+  routine acceptOwner(owner: Node, theirs: int) {
+    let latest = if leader == Some(owner) then max(promisedTerm, theirs) else theirs
+    become Follower
+    resetForOwner(Some(owner))
+    if guardsPromisedTerm() { promisedTerm := latest }
+    noteOwned(theirs)
+    term := if keepsTermsInOrder() then lastOwned else theirs
+    committed := min(committed, theirs)
+  }
 
-  on retryTimeout in Candidate {
-    if 2 * mine() > size(members()) {
-      win()
-    } else {
-      // Another site may have won, and will then send a heartbeat. After a tie, the same term would have the same result.
-      if 2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes) {
-        committed := term
-      }
-      become Follower
-      votedFor := None
-      arm delay
-    }
+  routine setOwner(owner: Node?) { leader := owner }
+  routine raiseTerm(later: int) { term := max(term, later) }
+  routine noteOwned(owned: int) { lastOwned := max(lastOwned, owned) }
+  /// The current term may have had an owner, so the next election uses a later one.
+  routine closeTerm() { committed := term }
+  routine reopenTerms() { committed := -1 }
+
+  /// Unlike `noteOwned`, this overrides what the member has known before.
+  routine setOwnedTerm(owned: int) {
+    committed := owned
+    lastOwned := owned
+  }
+
+  /// Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
+  routine skipTo(theirs: int) {
+    term := max(term, theirs)
+    if skipsContestedTerms() { committed := term }
+  }
+
+  /// For a floating member, which finds the last term of its predecessor in the cluster.
+  routine resumeTerm(last: int) {
+    lastOwned := last
+    when revoked else "the next election determines the term"
+    term := last
+    committed := last
   }
 
   /// Begins to collect acknowledgements for a request.
@@ -355,6 +241,14 @@ machine Ticket {
     retry := 0
     arm retryTimeout
   }
+
+  routine noteAck(peer: Node, blank: bool) {
+    acked := acked + { peer }
+    if blank { blanks := blanks + { peer } }
+  }
+
+  routine endRequest() { asked := None }
+  routine countRetry() { retry := retry + 1 }
 
   routine sendRequest(request: Request, recipients: set<Node>) {
     match request {

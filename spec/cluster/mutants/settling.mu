@@ -50,7 +50,7 @@ mutant BestNodesAlternate of Controller on BothPromotionsFail {
   caught by pauses
 }
 
-/// The dry run takes the probes of a cleanup for done, and predicts a move that the controller leaves to the next event.
+/// The dry run takes the probes of a cleanup for done, and predicts a move that waits for the next event.
 mutant PredictsBeyondProbe of Forecaster on DryRunOfCleanup {
   change `if findsActive then` to `if true then`
   caught by allAsPredicted

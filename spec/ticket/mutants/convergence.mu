@@ -14,7 +14,7 @@ use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedG
 
 /// A site that has missed a revoke takes the term of its own election for revoked, and drops the heartbeats of the next owner.
 mutant RevokesOwnTerm of Ticket on ConvergesAfterMissedRevoke {
-  change `lastOwned := max(lastOwned, theirs) skipTo(theirs)` to `skipTo(theirs) lastOwned := term`
+  change `noteOwned(theirs) skipTo(theirs)` to `skipTo(theirs) setOwnedTerm(term)`
   change `if catchesUpOnTerm() { reject(TermOutdated, peer) }` to `ignore "its term is over"`
   caught by agreed
 }
@@ -76,7 +76,7 @@ mutant StandsWithoutCluster of Candidacy on OutageAfterReboot {
 
 /// A rebooted owner that stands in no election continues to name itself as the owner.
 mutant NamesItself of Ticket on OutageEverywhere {
-  change `if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }` to ``
+  change `if disownsWhenIneligible() and phase == Init and leader == Some(self) { setOwner(None) }` to ``
   caught by agreed
 }
 

@@ -34,7 +34,7 @@ mutant AbandonsRelease of Ticket on RegistryWithdrawsRestarts {
 
 /// A bid that becomes 0 during the election is overlooked.
 mutant GrantsToZero of Ticket on RegistryWithdrawsEarly {
-  change `if not willing { releasing := true }` to ``
+  change `if not willing { markReleasing() }` to ``
   caught by neverToBidZero
 }
 

@@ -14,7 +14,7 @@ mutant VotesWhileValid of Ticket on TicketRegistryReboot {
 
 /// The owner extends its lease when it asks, and not when a majority has answered (upstream cac04ae).
 mutant ExtendsWhenItAsks of Ticket on TicketRegistryReboot {
-  change `mod config.rounds arm pendingLease` to `mod config.rounds arm pendingLease arm expires`
+  change `setRound(round + 1) arm pendingLease` to `setRound(round + 1) arm pendingLease arm expires`
   caught by oneOwner
 }
 
