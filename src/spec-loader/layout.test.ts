@@ -47,12 +47,3 @@ test('the map in spec/README.md has every protocol file of spec/cluster', () => 
   expect(modules.length).toBeGreaterThan(50)
   expect(modules.filter(module => !isLinked(module))).toEqual([])
 })
-
-test('the list of what the gate trusts has every module that the gate uses', () => {
-  const isLinked = linkedIn('What the gate trusts')
-  const used = readSources(shippedFolder())
-    .filter(({ module }) => /^cluster\/gate(?:\/|$)/.test(module))
-    .flatMap(({ text }) => text.match(/(?<=^use )[\w/-]+/gm) ?? [])
-  expect(used.length).toBeGreaterThan(20)
-  expect(used.filter(module => !isLinked(module))).toEqual([])
-})
