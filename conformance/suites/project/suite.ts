@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { packed, tarballName } from '../../../src/project/pack.ts'
+import { packageRoot } from '../../../src/spec-loader/project.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { Reader } from './reader.ts'
 
@@ -32,6 +33,8 @@ const scenarios: readonly Scenario[] = [
   { name: 'the other commands of a project', play: otherCommands, leftOut: nightly },
   { name: "Muster's own work beside a broken spec", play: shippedSpecs },
   { name: 'the VS Code extension', play: extension, leftOut: nightly },
+  { name: 'a global installation from the tarball', play: fromTarball, leftOut: nightly },
+  { name: 'a global installation from a git URL', play: fromGit, leftOut: nightly },
 ]
 
 /** Follows the manual's pages for spec authors outside the checkout, with the package from a tarball. Needs the npm registry. */
@@ -123,4 +126,32 @@ npx muster conform node_modules/muster-ha/traces/split-and-heal.accepted.jsonl`)
 async function extension(reader: Reader): Promise<void> {
   await reader.run('node node_modules/muster-ha/dist/src/editor/build-vsix.js')
   reader.expectOutput('bundle.js\nmuster.tmLanguage.json\nwrote …muster.vsix')
+}
+
+async function fromTarball(reader: Reader): Promise<void> {
+  await installGlobally(reader, `../${tarballName()}`)
+}
+
+/** The repository has one commit with the present files of the checkout, because npm would clone the whole history. */
+async function fromGit(reader: Reader): Promise<void> {
+  const repository = path.join(reader.folder, 'muster.git')
+  const git = `git --git-dir '${repository}' -C '${packageRoot()}' --work-tree . -c user.name=test -c user.email=test@example.org`
+  await reader.run(`git init --quiet --bare muster.git
+${git} add --all
+${git} commit --quiet --message test`)
+  await installGlobally(reader, pathToFileURL(repository).href.replace('file:', 'git+file:'))
+}
+
+/** The new prefix is outside the project, so that the command cannot use the project's dependencies. */
+async function installGlobally(reader: Reader, source: string): Promise<void> {
+  const prefix = mkdtempSync(path.join(tmpdir(), 'muster-global-'))
+  try {
+    await reader.run(`npm install --global --prefix '${prefix}' '${source}'
+env -C '${prefix}' bin/muster tour`)
+    reader.expectOutput('✓ check\n✓ run\n✓ conform')
+    if (existsSync(path.join(prefix, 'lib/node_modules/muster-ha/node_modules/vitest')))
+      throw new Error('the development dependencies are installed too')
+  } finally {
+    rmSync(prefix, { recursive: true })
+  }
 }
