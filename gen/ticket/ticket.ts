@@ -261,17 +261,17 @@ const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'Left
  * than the last one it saw, so it accepts a replayed one after a restart.
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '43:62'), int(now - sent, '43:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '42:62'), int(now - sent, '42:74')) <= maxtimeskew
 }
 
 /** The renewal interval: the configured one, or else half of the lease. */
 export function renewalOf(configured: number, expire: number): number {
-  return configured > 0 ? configured : div(expire, 2, '46:106')
+  return configured > 0 ? configured : div(expire, 2, '45:106')
 }
 
 /** boothd starts only if all retries to reach a member end before the next renewal. */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '49:84'), '49:73') < renewal
+  return int(timeout * int(retries + 1, '48:84'), '48:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -1837,9 +1837,9 @@ function onStart(x: TicketWork): void {
   if (x.asked(410, tracksVacancy(x) && state.leader === self)) {
     markVacant(x)
   }
-  setPromisedFor(x, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '149:37')))
+  setPromisedFor(x, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '148:37')))
   if (x.asked(411, isBlank(x))) {
-    x.arm(restartWait, delay(state.promisedFor, '150:20'))
+    x.arm(restartWait, delay(state.promisedFor, '149:20'))
   }
   reviewStoredGrant(x)
   if (x.asked(412, waitsAfterRevoke(x) && state.revoked)) {
@@ -1854,7 +1854,7 @@ function onStart(x: TicketWork): void {
     if (x.asked(416, guardsPromisedTerm(x))) {
       state.pledged = x.wrote(417, Math.max(state.term, state.lastOwned))
     }
-    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '159:7'))
+    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '158:7'))
   } else {
     x.arm(retryTimeout, config.timeout)
     inquireLater(x)
@@ -2964,7 +2964,7 @@ function clearStoredState(x: TicketWork): void {
   markBlank(x)
   setHold(x, null)
   setHolding(x, false)
-  setPromisedFor(x, int(config.expire + config.acquireAfter, '176:20'))
+  setPromisedFor(x, int(config.expire + config.acquireAfter, '175:20'))
 }
 
 /** Sets the owner, and ends any election, request, lease and release in progress. */
@@ -3077,15 +3077,15 @@ function endRequest(x: TicketWork): void {
 
 function countRetry(x: TicketWork): void {
   const { state } = x
-  state.retry = x.wrote(226, int(state.retry + 1, '251:35'))
+  state.retry = x.wrote(226, int(state.retry + 1, '250:35'))
 }
 
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
     const valid: number = promisesFullLease(x)
-      ? int(config.expire + stopTime(x), '256:49')
-      : x.left('spec/ticket/ticket.mu:256:81', expires)
+      ? int(config.expire + stopTime(x), '255:49')
+      : x.left('spec/ticket/ticket.mu:255:81', expires)
     x.send(
       Heartbeat$({
         kind: 'Heartbeat',
@@ -3102,7 +3102,7 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
       Update$({
         kind: 'Update',
         term: state.term,
-        validFor: guardsUpdates(x) ? config.expire : x.left('spec/ticket/ticket.mu:265:90', expires),
+        validFor: guardsUpdates(x) ? config.expire : x.left('spec/ticket/ticket.mu:264:90', expires),
       }),
       recipients,
     )
@@ -3125,7 +3125,7 @@ function retransmit(x: TicketWork): void {
   const request = state.asked
   if (request !== null) {
     if (x.asked(228, state.retry < config.retries)) {
-      state.retry = x.wrote(229, int(state.retry + 1, '293:16'))
+      state.retry = x.wrote(229, int(state.retry + 1, '292:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(retryTimeout, config.timeout)
     } else {
@@ -3771,7 +3771,7 @@ function isSilent({ config, state }: TicketReading): boolean {
 /** Whether site `a` wins a tie against site `b`. */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '141:73') < valueAt(config.positions, b, '141:95')
+    ? valueAt(config.positions, a, '140:73') < valueAt(config.positions, b, '140:95')
     : a < b
 }
 
@@ -3831,7 +3831,7 @@ const settings: Settings<TicketConfig> = {
     {
       holds: ({ config }) =>
         config.renewalFreq <
-          int(config.expire - div(int(2 * config.expire, '89:48'), Math.max(3, config.drift), '89:48'), '89:32'),
+          int(config.expire - div(int(2 * config.expire, '88:48'), Math.max(3, config.drift), '88:48'), '88:32'),
       reason: 'renewal-freq must be less than five sixths of expire',
     },
     {
@@ -4036,49 +4036,49 @@ const sitesOfTicket: readonly Site[] = [
   /* 187 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 339, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
   /* 188 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 340, column: 5, text: 'former := None', field: 'former' },
   /* 189 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 341, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 190 */ { kind: 'assign', file, line: 168, column: 5, text: 'leader := None', field: 'leader' },
-  /* 191 */ { kind: 'assign', file, line: 169, column: 5, text: 'term := 0', field: 'term' },
-  /* 192 */ { kind: 'assign', file, line: 170, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 193 */ { kind: 'assign', file, line: 181, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 194 */ { kind: 'assign', file, line: 182, column: 5, text: 'asked := None', field: 'asked' },
-  /* 195 */ { kind: 'assign', file, line: 183, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 196 */ { kind: 'assign', file, line: 184, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 197 */ { kind: 'assign', file, line: 185, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 198 */ { kind: 'assign', file, line: 186, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
-  /* 199 */ { kind: 'assign', file, line: 201, column: 5, text: 'become Follower', field: 'phase' },
-  /* 200 */ { kind: 'if', file, line: 203, column: 8, text: 'guardsPromisedTerm()' },
-  /* 201 */ { kind: 'assign', file, line: 203, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
-  /* 202 */ { kind: 'assign', file, line: 205, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
-  /* 203 */ { kind: 'assign', file, line: 206, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 204 */ { kind: 'assign', file, line: 209, column: 36, text: 'leader := owner', field: 'leader' },
-  /* 205 */ { kind: 'assign', file, line: 210, column: 35, text: 'term := max(term, later)', field: 'term' },
-  /* 206 */ { kind: 'assign', file, line: 211, column: 35, text: 'lastOwned := max(lastOwned, owned)', field: 'lastOwned' },
-  /* 207 */ { kind: 'assign', file, line: 213, column: 25, text: 'committed := term', field: 'committed' },
-  /* 208 */ { kind: 'assign', file, line: 214, column: 27, text: 'committed := -1', field: 'committed' },
-  /* 209 */ { kind: 'assign', file, line: 218, column: 5, text: 'committed := owned', field: 'committed' },
-  /* 210 */ { kind: 'assign', file, line: 219, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 211 */ { kind: 'assign', file, line: 224, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 212 */ { kind: 'if', file, line: 225, column: 8, text: 'skipsContestedTerms()' },
-  /* 213 */ { kind: 'assign', file, line: 225, column: 32, text: 'committed := term', field: 'committed' },
-  /* 214 */ { kind: 'assign', file, line: 230, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 215 */ { kind: 'when', file, line: 231, column: 10, text: 'revoked', reason: 'the next election determines the term' },
-  /* 216 */ { kind: 'assign', file, line: 232, column: 5, text: 'term := last', field: 'term' },
-  /* 217 */ { kind: 'assign', file, line: 233, column: 5, text: 'committed := last', field: 'committed' },
-  /* 218 */ { kind: 'assign', file, line: 238, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 219 */ { kind: 'assign', file, line: 239, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 220 */ { kind: 'assign', file, line: 240, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 221 */ { kind: 'assign', file, line: 241, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 222 */ { kind: 'assign', file, line: 246, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 223 */ { kind: 'if', file, line: 247, column: 8, text: 'blank' },
-  /* 224 */ { kind: 'assign', file, line: 247, column: 16, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 225 */ { kind: 'assign', file, line: 250, column: 26, text: 'asked := None', field: 'asked' },
-  /* 226 */ { kind: 'assign', file, line: 251, column: 26, text: 'retry := retry + 1', field: 'retry' },
-  /* 227 */ { kind: 'when', file, line: 291, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 228 */ { kind: 'if', file, line: 292, column: 8, text: 'retry < config.retries' },
-  /* 229 */ { kind: 'assign', file, line: 293, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 230 */ { kind: 'assign', file, line: 297, column: 7, text: 'asked := None', field: 'asked' },
-  /* 231 */ { kind: 'if', file, line: 299, column: 10, text: 'request == OfHeartbeat or guardsUpdates() and armed(pendingLease) and phase == Leader' },
-  /* 232 */ { kind: 'if', file, line: 301, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 190 */ { kind: 'assign', file, line: 167, column: 5, text: 'leader := None', field: 'leader' },
+  /* 191 */ { kind: 'assign', file, line: 168, column: 5, text: 'term := 0', field: 'term' },
+  /* 192 */ { kind: 'assign', file, line: 169, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 193 */ { kind: 'assign', file, line: 180, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 194 */ { kind: 'assign', file, line: 181, column: 5, text: 'asked := None', field: 'asked' },
+  /* 195 */ { kind: 'assign', file, line: 182, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 196 */ { kind: 'assign', file, line: 183, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 197 */ { kind: 'assign', file, line: 184, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 198 */ { kind: 'assign', file, line: 185, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
+  /* 199 */ { kind: 'assign', file, line: 200, column: 5, text: 'become Follower', field: 'phase' },
+  /* 200 */ { kind: 'if', file, line: 202, column: 8, text: 'guardsPromisedTerm()' },
+  /* 201 */ { kind: 'assign', file, line: 202, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
+  /* 202 */ { kind: 'assign', file, line: 204, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
+  /* 203 */ { kind: 'assign', file, line: 205, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 204 */ { kind: 'assign', file, line: 208, column: 36, text: 'leader := owner', field: 'leader' },
+  /* 205 */ { kind: 'assign', file, line: 209, column: 35, text: 'term := max(term, later)', field: 'term' },
+  /* 206 */ { kind: 'assign', file, line: 210, column: 35, text: 'lastOwned := max(lastOwned, owned)', field: 'lastOwned' },
+  /* 207 */ { kind: 'assign', file, line: 212, column: 25, text: 'committed := term', field: 'committed' },
+  /* 208 */ { kind: 'assign', file, line: 213, column: 27, text: 'committed := -1', field: 'committed' },
+  /* 209 */ { kind: 'assign', file, line: 217, column: 5, text: 'committed := owned', field: 'committed' },
+  /* 210 */ { kind: 'assign', file, line: 218, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 211 */ { kind: 'assign', file, line: 223, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 212 */ { kind: 'if', file, line: 224, column: 8, text: 'skipsContestedTerms()' },
+  /* 213 */ { kind: 'assign', file, line: 224, column: 32, text: 'committed := term', field: 'committed' },
+  /* 214 */ { kind: 'assign', file, line: 229, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 215 */ { kind: 'when', file, line: 230, column: 10, text: 'revoked', reason: 'the next election determines the term' },
+  /* 216 */ { kind: 'assign', file, line: 231, column: 5, text: 'term := last', field: 'term' },
+  /* 217 */ { kind: 'assign', file, line: 232, column: 5, text: 'committed := last', field: 'committed' },
+  /* 218 */ { kind: 'assign', file, line: 237, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 219 */ { kind: 'assign', file, line: 238, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 220 */ { kind: 'assign', file, line: 239, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 221 */ { kind: 'assign', file, line: 240, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 222 */ { kind: 'assign', file, line: 245, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 223 */ { kind: 'if', file, line: 246, column: 8, text: 'blank' },
+  /* 224 */ { kind: 'assign', file, line: 246, column: 16, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 225 */ { kind: 'assign', file, line: 249, column: 26, text: 'asked := None', field: 'asked' },
+  /* 226 */ { kind: 'assign', file, line: 250, column: 26, text: 'retry := retry + 1', field: 'retry' },
+  /* 227 */ { kind: 'when', file, line: 290, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 228 */ { kind: 'if', file, line: 291, column: 8, text: 'retry < config.retries' },
+  /* 229 */ { kind: 'assign', file, line: 292, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 230 */ { kind: 'assign', file, line: 296, column: 7, text: 'asked := None', field: 'asked' },
+  /* 231 */ { kind: 'if', file, line: 298, column: 10, text: 'request == OfHeartbeat or guardsUpdates() and armed(pendingLease) and phase == Leader' },
+  /* 232 */ { kind: 'if', file, line: 300, column: 17, text: 'request == OfRevoke and revoking' },
   /* 233 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 85, column: 8, text: 'electorate == None' },
   /* 234 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 86, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
   /* 235 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 90, column: 8, text: 'not mayOwn(self)' },
@@ -4252,21 +4252,21 @@ const sitesOfTicket: readonly Site[] = [
   /* 403 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 312, column: 10, text: 'immediate' },
   /* 404 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 315, column: 9, text: 'forced := false', field: 'forced' },
   /* 405 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 318, column: 10, text: 'phase != Candidate' },
-  /* 406 */ { kind: 'if', file, line: 145, column: 8, text: 'config.volatile or config.floating' },
-  /* 407 */ { kind: 'when', file, line: 146, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 408 */ { kind: 'if', file, line: 147, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 409 */ { kind: 'assign', file, line: 147, column: 66, text: 'committed := term', field: 'committed' },
-  /* 410 */ { kind: 'if', file, line: 148, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 411 */ { kind: 'if', file, line: 150, column: 8, text: 'isBlank()' },
-  /* 412 */ { kind: 'if', file, line: 153, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 413 */ { kind: 'assign', file, line: 154, column: 27, text: 'leader := Some(it.site)', field: 'leader' },
-  /* 414 */ { kind: 'if', file, line: 155, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 415 */ { kind: 'assign', file, line: 157, column: 7, text: 'become Follower', field: 'phase' },
-  /* 416 */ { kind: 'if', file, line: 158, column: 10, text: 'guardsPromisedTerm()' },
-  /* 417 */ { kind: 'assign', file, line: 158, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
-  /* 418 */ { kind: 'if', file, line: 275, column: 8, text: 'leader == Some(self)' },
-  /* 419 */ { kind: 'if', file, line: 277, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 420 */ { kind: 'if', file, line: 280, column: 15, text: 'config.floating and committed < 0' },
+  /* 406 */ { kind: 'if', file, line: 144, column: 8, text: 'config.volatile or config.floating' },
+  /* 407 */ { kind: 'when', file, line: 145, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 408 */ { kind: 'if', file, line: 146, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 409 */ { kind: 'assign', file, line: 146, column: 66, text: 'committed := term', field: 'committed' },
+  /* 410 */ { kind: 'if', file, line: 147, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 411 */ { kind: 'if', file, line: 149, column: 8, text: 'isBlank()' },
+  /* 412 */ { kind: 'if', file, line: 152, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 413 */ { kind: 'assign', file, line: 153, column: 27, text: 'leader := Some(it.site)', field: 'leader' },
+  /* 414 */ { kind: 'if', file, line: 154, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 415 */ { kind: 'assign', file, line: 156, column: 7, text: 'become Follower', field: 'phase' },
+  /* 416 */ { kind: 'if', file, line: 157, column: 10, text: 'guardsPromisedTerm()' },
+  /* 417 */ { kind: 'assign', file, line: 157, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 418 */ { kind: 'if', file, line: 274, column: 8, text: 'leader == Some(self)' },
+  /* 419 */ { kind: 'if', file, line: 276, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 420 */ { kind: 'if', file, line: 279, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {

@@ -35,8 +35,7 @@
 /// This file has the settings, the owner and the terms, the start and retransmission. Each variable is assigned only in
 /// the file that declares it.
 
-use ticket/bids: Offer
-use ticket/messages: Reason, Request, Protocol, AskStatus, Heartbeat, Update, Revoke
+use ticket/messages: Request, Protocol, AskStatus, Heartbeat, Update, Revoke
 
 /// Whether an authenticated datagram is recent enough. All values are in seconds. boothd also accepts an old datagram that is newer
 /// than the last one it saw, so it accepts a replayed one after a restart.

@@ -106,7 +106,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
   hash: $hashes['ticket/models/late-messages.PromptSite'],
-  imports: '7986ff9a66fadfb4',
+  imports: 'f55c9abd797ff4cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

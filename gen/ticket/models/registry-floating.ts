@@ -204,7 +204,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   name: 'Successor',
   module: 'ticket/models/registry-floating',
   hash: $hashes['ticket/models/registry-floating.Successor'],
-  imports: '33a6575c4a121abd',
+  imports: 'd9769a691efb555e',
   config: settings.fields,
   phases: [],
   state: rules.state,

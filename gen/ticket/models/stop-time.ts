@@ -264,7 +264,7 @@ export const TimedCluster: Machine<TimedClusterConfig, TimedClusterState, {
   name: 'TimedCluster',
   module: 'ticket/models/stop-time',
   hash: $hashes['ticket/models/stop-time.TimedCluster'],
-  imports: 'ba6835fd923aaf41',
+  imports: '085987af463300d8',
   config: settings.fields,
   phases: [],
   state: rules.state,
