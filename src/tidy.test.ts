@@ -254,6 +254,7 @@ describe('tidy', () => {
       'src/runtime/resources/agents/fence-null.ts',
       'src/runtime/resources/agents/fence-plugin.ts',
       'src/runtime/resources/planning/thread.ts',
+      'src/project/prepare.ts',
       'src/api/runtime.ts',
       'src/client/index.ts',
       'src/core/index.ts',
