@@ -20,9 +20,16 @@ const live = [
   ...['maintenance off', 'fence list', 'fence history', 'property list', 'property set batch-limit=9'],
   ...['node attribute op1 rack=1', 'node standby op1', 'node online op1', 'cib show > text', 'cib diff text'],
   ...['cib apply text', 'cib export > xml', 'cib replace xml', 'cib history', 'cib rollback 3 --allow-delete'],
-  ...['recheck run', 'report --output report.tar.gz'],
+  ...['fence create f fence_absent pcmk_host_list=op1 --force', 'fence create-level op1 1 f'],
+  ...['fence delete-level op1 1', 'fence delete f', 'satellite list', 'satellite rebalance'],
+  ...['quorum cancel-wait-for-all', 'recheck run', 'recheck clear', 'report --output report.tar.gz'],
 ].map(one => one.replace(/( >|$)/, ' --state .$1'))
-const offline = ['check xml', 'check text', 'policy xml', 'conform traces', 'explain traces', 'show traces']
+const offline = [
+  ...['check xml', 'check text', 'policy xml', 'conform traces', 'explain traces', 'show traces', 'tools list'],
+  // These do not depend on the CIB.
+  ...['simulate cluster --seed 1 --runs 1', 'new project', 'gen --spec project/spec --out project/gen'],
+  'evidence --spec project/spec',
+]
 
 const calls: Readonly<Record<string, (socket: string, round: number) => Promise<unknown>>> = {
   listNodes: socket => listNodes({ socket }),
