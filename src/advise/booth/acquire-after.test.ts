@@ -50,8 +50,8 @@ test('a CIB without nodes approves nothing', () => {
   expect([margins, findings.map(one => one.severity)]).toEqual([[], ['error']])
 })
 
-test('Pacemaker also awaits the action of an unrelated resource, and acquire-after may be shorter than either sum', () => {
-  const { margins, findings } = check('rsc_ticket k t: fs', 1)
+test('Pacemaker also awaits the action of an unrelated resource, and acquire-after may be left out', () => {
+  const { margins, findings } = check('rsc_ticket k t: fs', 0)
   expect([margins[0]?.smallest, margins[0]?.withPacemaker, findings]).toEqual([151_000, 174_000, []])
 })
 
@@ -84,4 +84,11 @@ test.each([
   expect(margins[0]?.unfenceable).toEqual(unfenceable)
   expect(findings.map(one => one.severity)).toEqual(unfenceable.map(() => 'error'))
   expect(margins[0]?.terms.some(one => one.what === 'stop fs, since the fencing fails')).toBe(unfenceable.length > 0)
+})
+
+test.each([
+  [150, ['error']],
+  [151, []],
+])('an acquire-after of %i s is held against the stop time, since boothd relies on it', (seconds, severities) => {
+  expect(check('rsc_ticket k t: fs', seconds).findings.map(one => one.severity)).toEqual(severities)
 })

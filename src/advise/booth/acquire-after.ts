@@ -40,11 +40,12 @@ export function checkMargins(
       continue
     }
     const { frozen, unmanaged, unfenced, unfenceable } = time
+    const smallest = frozen.length > 0 ? null : needOf(time).time
     margins.push({
       ticket: name,
       cib,
       acquireAfter,
-      smallest: frozen.length > 0 ? null : needOf(time).time,
+      smallest,
       withPacemaker: needOf(underPacemaker.get(name)).time,
       ...time,
     })
@@ -53,6 +54,12 @@ export function checkMargins(
         'error',
         `no wait is safe: the loss of ${name} does not stop ${some(frozen)}`,
         'replace loss-policy=freeze',
+      )
+    if (smallest !== null && acquireAfter > 0 && acquireAfter < smallest)
+      report(
+        'error',
+        `the resources of ${name} can stay active for ${smallest / 1000} s, but boothd would wait only ${acquireAfter / 1000} s`,
+        `acquire-after = ${smallest / 1000}, or shorter timeouts. Muster's members need no acquire-after, except with --booth-protocol`,
       )
     if (unmanaged.length > 0)
       report(
@@ -93,4 +100,4 @@ export function marginText({ ticket, cib, acquireAfter, smallest, withPacemaker,
 
 export const marginAssumptions: string =
   "the sums allow for one failed stop. At a site of several nodes, the member adds corosync's token and consensus timeouts. " +
-  'With --booth-protocol, acquire-after must be at least that sum'
+  'With boothd or --booth-protocol, acquire-after must be at least that sum'
