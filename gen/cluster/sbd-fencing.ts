@@ -1,56 +1,99 @@
 // Written by `npm run gen` from spec/cluster/sbd-fencing.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { among, has, keysOf, only, pairs, union, without } from '../../src/core/ops.ts'
+import { among, append, dropKeys, emptySet, has, merge, size, union, valuesOf } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 
 /**
  * When a message on sbd's disk counts as fencing.
  *
  * `fence_sbd` succeeds `msgwait` after it has written the message, whether or not a daemon was there to read it. So each node announces
  * a running sbd in a transient attribute, and the others remember the last announcement beyond that node's loss and their own restarts.
- * A node that was away has missed announcements, so the members also share what they remember, and all of them have to agree.
+ * A node that was away has missed announcements, so the members also share what they remember. The message has to reach the daemon in
+ * time by the memory of each.
  *
- * `cluster/models/sbd` checks that. It assumes that `msgwait` is long enough, that a majority of the nodes hears of it whenever an
- * operator ends sbd cleanly, and that no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
+ * `cluster/models/sbd` checks that. It assumes that a majority of the nodes hears of it whenever an operator ends sbd cleanly, and that
+ * no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
  */
 
-/** A member's attributes. */
-export type SbdAnnouncement = Rec & { readonly runs: boolean; readonly known: SortedSet<NodeId> }
+const file = 'spec/cluster/sbd-fencing.mu'
+const { int, valueAt } = partialOps(file)
 
-export const SbdAnnouncementShape: RecordShape = {
+/**
+ * The disks that an sbd reads, or that a device writes. `uuids` lacks those that are lost, or whose header has none.
+ */
+export type SbdDisks = Rec & { readonly count: number; readonly uuids: SortedSet<string> }
+
+/** A running sbd. Times are in seconds here, as in sbd's settings. */
+export type SbdDaemon = Rec & { readonly disks: SbdDisks; readonly ioTimeout: number }
+
+export const SbdDisksShape: RecordShape = {
   kind: 'record',
-  name: 'SbdAnnouncement',
+  name: 'SbdDisks',
   tag: false,
-  fields: [{ name: 'runs', shape: { kind: 'bool' } }, { name: 'known', shape: { kind: 'set', of: { kind: 'node' } } }],
+  fields: [{ name: 'count', shape: { kind: 'int' } }, { name: 'uuids', shape: { kind: 'set', of: { kind: 'text' } } }],
+}
+
+export const SbdDaemonShape: RecordShape = {
+  kind: 'record',
+  name: 'SbdDaemon',
+  tag: false,
+  fields: [{ name: 'disks', shape: SbdDisksShape }, { name: 'ioTimeout', shape: { kind: 'int' } }],
 }
 
 /**
- * Whether a node announces its sbd. One that exits and leaves resources active, as in maintenance mode, withdraws the announcement: it
+ * Whether a node announces its running sbd. One that exits and leaves resources active, as in maintenance mode, withdraws the announcement: it
  * could not report it if the operator stopped sbd next.
  */
-export function announcesSbd(runs: boolean, leavesResources: boolean): boolean {
-  return runs && !leavesResources
+export function announcesSbd(leavesResources: boolean): boolean {
+  return !leavesResources
 }
 
-/** The nodes that ran sbd when they were last seen. `announced` has an entry for each member. */
-export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<NodeId, boolean>): SortedSet<NodeId> {
-  return union(
-    without(known, keysOf(announced)),
-    setOf<NodeId>(pairs(announced).filter(([n, runs]) => runs).map(([n, runs]) => n)),
-  )
+/** The daemons that the nodes ran when they were last seen. `announced` has those of the members. */
+export function sbdNodesAfter(
+  known: SortedMap<NodeId, SbdDaemon>,
+  members: SortedSet<NodeId>,
+  announced: SortedMap<NodeId, SbdDaemon>,
+): SortedMap<NodeId, SbdDaemon> {
+  return merge(dropKeys(known, members), announced)
 }
 
-/** The nodes of `known` that are members, or that every member has last seen with sbd. */
-export function agreedSbdNodes(
-  known: SortedSet<NodeId>,
-  members: SortedMap<NodeId, SbdAnnouncement>,
-): SortedSet<NodeId> {
-  return only(known, n => has(keysOf(members), n) || members.values.every(member => has(member.known, n)))
+/**
+ * The daemons with which this node and the members have last seen the target. It is empty if one of them has seen it without sbd.
+ */
+export function lastSeen(
+  target: NodeId,
+  known: SortedMap<NodeId, SbdDaemon>,
+  members: SortedMap<NodeId, SortedMap<NodeId, SbdDaemon>>,
+): SortedSet<SbdDaemon> {
+  const memories = has(members, target)
+    ? List.of<SortedMap<NodeId, SbdDaemon>>(known)
+    : append(valuesOf(members), known)
+  return memories.items.every(one => has(one, target))
+    ? setOf<SbdDaemon>(memories.items.map(one2 => valueAt(one2, target, '30:58')))
+    : emptySet<SbdDaemon>()
 }
 
-/** Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset. */
-export function mayCallSbd(action: string, target: NodeId, sbdNodes: SortedSet<NodeId>): boolean {
-  return among<string>(action, 'list', 'status', 'on') || has(sbdNodes, target)
+/** Whether a call of an sbd device may succeed. Queries and unfencing claim no reset. */
+export function mayCallSbd(action: string, seen: SortedSet<SbdDaemon>): boolean {
+  return among<string>(action, 'list', 'status', 'on') || size(seen) !== 0
+}
+
+/**
+ * Whether a majority of these disks and one of those have a disk in common. The device writes to a majority or fails, and a daemon reads a
+ * majority or resets its machine.
+ */
+export function shareMajority(these: SbdDisks, those: SbdDisks): boolean {
+  return size(these.uuids) === 0 ||
+    size(those.uuids) === 0 ||
+    these.count === those.count && size(union(these.uuids, those.uuids)) <= these.count
+}
+
+/**
+ * A daemon that has lost its disks feeds the watchdog until a read has timed out, and for one more round of its loop.
+ */
+export function shortestMsgwait(watchdog: number, loop: number, ioTimeout: number): number {
+  return int(int(int(watchdog + loop, '44:69') + ioTimeout, '44:69') + 1, '44:69')
 }

@@ -20,13 +20,11 @@ export type QuorumOptions = Rec & {
   readonly votes: SortedSet<number>
 }
 
-/**
- * A device as sysfs describes it. Older kernels do not report `magicClose`. `seconds` is its timeout, if that is a whole number.
- */
+/** A device as its driver describes it. `seconds` is its timeout, if that is a whole number. */
 export type DeviceTraits = Rec & {
   readonly running: boolean
   readonly nowayout: boolean
-  readonly magicClose: boolean | null
+  readonly magicClose: boolean
   readonly seconds: number | null
 }
 
@@ -53,7 +51,7 @@ export const DeviceTraitsShape: RecordShape = {
   fields: [
     { name: 'running', shape: { kind: 'bool' } },
     { name: 'nowayout', shape: { kind: 'bool' } },
-    { name: 'magicClose', shape: { kind: 'option', of: { kind: 'bool' } } },
+    { name: 'magicClose', shape: { kind: 'bool' } },
     { name: 'seconds', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
@@ -98,7 +96,5 @@ export function defectOf(device: DeviceTraits): DeviceDefect | null {
     ? 'AlreadyRunning'
     : device.nowayout
         ? 'Unstoppable'
-        : device.magicClose === false
-            ? 'NoMagicClose'
-            : (device.seconds ?? 0) < minTimeoutSeconds ? 'TimeoutTooShort' : null
+        : !device.magicClose ? 'NoMagicClose' : (device.seconds ?? 0) < minTimeoutSeconds ? 'TimeoutTooShort' : null
 }

@@ -23,8 +23,8 @@ fn minorityOptionOf(options: QuorumOptions): text? =
   else if size(options.votes) > 1 then Some("unequal quorum_votes")
   else None
 
-/// A device as sysfs describes it. Older kernels do not report `magicClose`. `seconds` is its timeout, if that is a whole number.
-type DeviceTraits = { running: bool, nowayout: bool, magicClose: bool?, seconds: int? }
+/// A device as its driver describes it. `seconds` is its timeout, if that is a whole number.
+type DeviceTraits = { running: bool, nowayout: bool, magicClose: bool, seconds: int? }
 
 type DeviceDefect =
   // Opening it would feed it, while the other nodes may be relying on the reset.
@@ -42,6 +42,6 @@ const minTimeoutSeconds: int = 3
 fn defectOf(device: DeviceTraits): DeviceDefect? =
   if device.running then Some(AlreadyRunning)
   else if device.nowayout then Some(Unstoppable)
-  else if device.magicClose == Some(false) then Some(NoMagicClose)
+  else if not device.magicClose then Some(NoMagicClose)
   else if device.seconds ?? 0 < minTimeoutSeconds then Some(TimeoutTooShort)
   else None

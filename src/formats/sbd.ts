@@ -21,10 +21,21 @@ export interface SbdFile {
 export interface SbdHeader {
   readonly watchdog: Given<number>
   readonly msgwait: Given<number>
+  readonly loop: number
+  /** An old header has none. */
+  readonly uuid: string | undefined
 }
 
-/** In seconds. A node that has lost its disk feeds its watchdog for up to 4 s longer (see `spec/cluster/models/sbd.mu`). */
-export const shortestMsgwait = (watchdog: number): number => watchdog + 5
+/** In seconds. */
+export const defaultIoTimeout = 3
+
+/** The value of the option `-I`, of which the last one wins. */
+export function ioTimeoutIn(options = ''): number {
+  return Number([...options.matchAll(/(?:^|\s)-[A-Za-z]*I\s*(\d+)/g)].at(-1)?.[1] ?? defaultIoTimeout)
+}
+
+/** The disks in a value of `SBD_DEVICE`. */
+export const disksIn = (devices = ''): string[] => devices.split(/[;\s]+/).filter(Boolean)
 
 /** The number of bytes to inspect. The packaged file has several pages of comments. */
 const inspected = 16_384
@@ -43,11 +54,16 @@ export function readSbd(text: string, file: string): SbdFile {
   const headers: SbdHeader[] = []
   const unread: number[] = []
   let watchdog: Given<number> | undefined
+  let uuid: string | undefined
+  let loop = 1
   for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
     const [content, at] = [raw.trim(), { file, line: i + 1 }]
+    if (content.startsWith('Header version')) uuid = undefined
+    uuid = /^UUID *: *(\S+)$/.exec(content)?.[1] ?? uuid
+    loop = Number(/^Timeout \(loop\) *: *(\d+)$/.exec(content)?.[1] ?? loop)
     const [, timeout, seconds] = /^Timeout \((watchdog|msgwait)\) *: *(\d+)$/.exec(content) ?? []
     if (timeout === 'watchdog') watchdog = { ...at, value: Number(seconds) }
-    else if (timeout && watchdog) headers.push({ watchdog, msgwait: { ...at, value: Number(seconds) } })
+    else if (timeout && watchdog) headers.push({ watchdog, msgwait: { ...at, value: Number(seconds) }, loop, uuid })
     else if (/^Timeout \((?:watchdog|msgwait)\)/.test(content)) unread.push(at.line)
     if (!/^(?:export )?SBD_/.test(content)) continue
     const [, name, ...forms] =

@@ -87,7 +87,33 @@ async function withoutDaemon(lab: Guests): Promise<undefined> {
   await lab.each('test ! -e /run/lab-agent.cheap; sbd -d /dev/sbd list | grep -P "g1\\tclear"', [2, 3])
 }
 
+/** The slot of g1 also stays when its sbd is moved to another disk. */
+async function onOtherDisk(lab: Guests): Promise<undefined> {
+  await start(lab, primitive('sbd', 'stonith:fence_sbd', { devices: '/dev/sbd' }))
+  async function restartWith(changed: string): Promise<void> {
+    await lab.on(1, 'kill $(cat /run/sbd.pid)')
+    await lab.prints(1, 'systemctl is-active muster', /^inactive/)
+    await lab.write('/etc/default/sbd', changed, [1])
+    await lab.on(1, 'systemctl start muster')
+    await lab.prints(1, running, /^policy/)
+  }
+  async function staysUnfenced(reason: RegExp): Promise<void> {
+    await lab.act('cut', 1)
+    await lab.prints(2, journalOf(), reason)
+    await lab.each('test ! -e /run/lab-agent.cheap; sbd -d /dev/sbd list | grep -P "g1\\tclear"', [2, 3])
+    await lab.on(1, 'systemctl stop muster')
+    await lab.act('heal')
+  }
+  await lab.on(1, 'sbd -d /dev/own -1 15 -4 35 create')
+  await restartWith(settings.replace('/dev/sbd', '/dev/own'))
+  await lab.prints(2, 'muster resource status || true', /g1 and g2 run sbd on different disks/)
+  await staysUnfenced(/could not fence g1: the node's sbd reads other disks than \/dev\/sbd/)
+  await restartWith(`${settings}SBD_OPTS="-I 30"\n`)
+  await staysUnfenced(/could not fence g1: .* create its header again with sbd -4 47 or more/)
+}
+
 export const sbdScenarios: readonly Scenario[] = [
   { name: 'sbd', guests: 3, run: faults },
   { name: 'sbd_not_running', guests: 3, run: withoutDaemon },
+  { name: 'sbd_unreachable', guests: 3, run: onOtherDisk },
 ]

@@ -108,7 +108,7 @@ async function watchdog(lab: Guests): Promise<undefined> {
   await lab.write('/etc/default/muster', 'MUSTER_OPTIONS="--watchdog /dev/watchdog1"\n')
   await lab.each('softdog-uml 15; systemctl start muster')
   await lab.prints(1, 'cat /run/lab-agent.cheap', /^policy/)
-  await lab.prints(1, journalOf(), /is assumed to have magic close.*is armed/s)
+  await lab.prints(1, journalOf(), /is armed/)
   lab.setSwitch('fence-fails', true)
   // As a kernel with the attributes would show it, so that the restarted daemon leaves the device alone.
   await lab.on(1, 'echo active >/sys/class/watchdog/watchdog1/state; systemctl kill --kill-whom=main -s KILL muster')

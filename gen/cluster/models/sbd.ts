@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptySet, has, keysOf, only, put, union, without } from '../../../src/core/ops.ts'
+import { dropKeys, emptyMap, emptySet, has, keepKeys, keysOf, only, put, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -18,7 +18,16 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type SbdAnnouncement, agreedSbdNodes, mayCallSbd, sbdNodesAfter } from '../../cluster/sbd-fencing.ts'
+import {
+  type SbdDaemon,
+  SbdDaemonShape,
+  type SbdDisks,
+  lastSeen,
+  mayCallSbd,
+  sbdNodesAfter,
+  shareMajority,
+  shortestMsgwait,
+} from '../../cluster/sbd-fencing.ts'
 import { $hashes } from '../../hashes.ts'
 
 /**
@@ -26,14 +35,14 @@ import { $hashes } from '../../hashes.ts'
  *
  * `fence_sbd` writes the message, and reports success after `msgwait`. The target's sbd reads its slot once a second, and resets the machine
  * if it finds the message. It feeds the watchdog for as long as its last read is younger than its I/O timeout plus that second. A target
- * that has lost its disk therefore lasts up to 4 s longer than the watchdog's timeout, and `msgwait` has to cover both.
+ * that has lost its disk therefore lasts that much longer than the watchdog's timeout, and `msgwait` has to cover both.
  *
  * The models check that the target has been reset when the fencer reports success (`wasReset`). They assume that a read takes no time or
  * fails, that the watchdog works as `cluster/watchdog` assumes, and that sbd runs on the target (`SbdNotRunning`).
  */
 
 const file = 'spec/cluster/models/sbd.mu'
-const { valueAt } = partialOps(file)
+const { delay, int, valueAt } = partialOps(file)
 
 /** Faults at the target: its sbd hangs or is killed, or its reads of the disk fail from now on. */
 export type SbdHangs = Rec & { readonly kind: 'SbdHangs' }
@@ -46,8 +55,10 @@ export type WriteMessage = Rec & { readonly kind: 'WriteMessage' }
 /** A ring forms of all nodes but this one. */
 export type FormRingWithout = Rec & { readonly kind: 'FormRingWithout'; readonly absent: NodeId }
 
-/** The operator stops or starts the sbd of a node. */
-export type ToggleSbd = Rec & { readonly kind: 'ToggleSbd'; readonly node: NodeId }
+/** The operator stops the sbd of a node, or starts it on one disk. The device writes to the disk "a". */
+export type StopSbd = Rec & { readonly kind: 'StopSbd'; readonly node: NodeId }
+
+export type StartSbd = Rec & { readonly kind: 'StartSbd'; readonly node: NodeId; readonly disk: string }
 
 export const SbdHangsShape: RecordShape = { kind: 'record', name: 'SbdHangs', tag: true, fields: [] }
 
@@ -62,22 +73,37 @@ export const FormRingWithoutShape: RecordShape = {
   fields: [{ name: 'absent', shape: { kind: 'node' } }],
 }
 
-export const ToggleSbdShape: RecordShape = {
+export const StopSbdShape: RecordShape = {
   kind: 'record',
-  name: 'ToggleSbd',
+  name: 'StopSbd',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
 
+export const StartSbdShape: RecordShape = {
+  kind: 'record',
+  name: 'StartSbd',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'disk', shape: { kind: 'text' } }],
+}
+
+const SbdDisks$ = maker<SbdDisks>('count', 'uuids')
 const nextRead$ = maker<Named>('kind')
 const lastRead$ = maker<Named>('kind')
 const bite$ = maker<Named>('kind')
 const fencerWaits$ = maker<Named>('kind')
-const SbdAnnouncement$ = maker<SbdAnnouncement>('runs', 'known')
+const SbdDaemon$ = maker<SbdDaemon>('disks', 'ioTimeout')
+
+export function onDisk(uuid: string): SbdDisks {
+  return SbdDisks$({ count: 1, uuids: setOf<string>([uuid]) })
+}
 
 export interface SbdTargetConfig {
+  /** In seconds. */
   readonly watchdog: number
-  readonly msgwait: number
+  readonly ioTimeout: number
+  /** By how much `msgwait` exceeds the shortest one that a device accepts. */
+  readonly margin: number
   readonly runs: boolean
 }
 
@@ -95,7 +121,7 @@ type SbdTargetWork = Work<SbdTargetConfig, SbdTargetState>
 
 const nextRead: Named = nextRead$({ kind: 'nextRead' })
 
-/** How long a read counts as recent: the default I/O timeout of 3 s, and one round of the loop. */
+/** How long a read counts as recent: the I/O timeout, and one round of the loop. */
 const lastRead: Named = lastRead$({ kind: 'lastRead' })
 
 const bite: Named = bite$({ kind: 'bite' })
@@ -142,21 +168,21 @@ function onStart(x: SbdTargetWork): void {
   const { config } = x
   if (!x.asked(0, config.runs)) return x.refuse(0) // the machine runs no sbd
   x.arm(nextRead, 1000)
-  x.arm(lastRead, 4000)
-  x.arm(bite, config.watchdog)
+  x.arm(lastRead, delay(int(int(config.ioTimeout + 1, '35:21') * 1000, '35:20'), '42:5'))
+  x.arm(bite, delay(int(config.watchdog * 1000, '36:16'), '43:5'))
 }
 
 function onNextRead(x: SbdTargetWork): void {
   const { config, state } = x
   if (!x.asked(1, !state.isReset)) return x.refuse(1) // the machine is down
   if (x.asked(2, state.hasDisk)) {
-    x.arm(lastRead, 4000)
+    x.arm(lastRead, delay(int(int(config.ioTimeout + 1, '35:21') * 1000, '35:20'), '47:18'))
   }
   if (x.asked(3, state.hasDisk && state.hasMessage)) {
     state.isReset = x.wrote(4, true)
   }
   if (x.asked(5, has(state.armed, lastRead))) {
-    x.arm(bite, config.watchdog)
+    x.arm(bite, delay(int(config.watchdog * 1000, '36:16'), '49:26'))
   }
   x.arm(nextRead, 1000)
 }
@@ -178,7 +204,13 @@ function onDiskLost(x: SbdTargetWork): void {
 function onWriteMessage(x: SbdTargetWork): void {
   const { config, state } = x
   state.hasMessage = x.wrote(8, true)
-  x.arm(fencerWaits, config.msgwait)
+  x.arm(
+    fencerWaits,
+    delay(
+      int(int(shortestMsgwait(config.watchdog, 1, config.ioTimeout) + config.margin, '37:24') * 1000, '37:23'),
+      '59:5',
+    ),
+  )
 }
 
 function onFencerWaits(x: SbdTargetWork): void {
@@ -188,29 +220,31 @@ function onFencerWaits(x: SbdTargetWork): void {
 
 const settingsOfSbdTarget: Settings<SbdTargetConfig> = {
   fields: [
-    { name: 'watchdog', shape: { kind: 'duration' }, optional: true },
-    { name: 'msgwait', shape: { kind: 'duration' }, optional: true },
+    { name: 'watchdog', shape: { kind: 'int' }, optional: true },
+    { name: 'ioTimeout', shape: { kind: 'int' }, optional: true },
+    { name: 'margin', shape: { kind: 'int' }, optional: true },
     { name: 'runs', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
-    watchdog: () => 5000,
-    msgwait: () => 10000,
+    watchdog: () => 5,
+    ioTimeout: () => 3,
+    margin: () => 0,
     runs: () => true,
   },
   requires: [],
 }
 
 const sitesOfSbdTarget: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 37, column: 10, text: 'config.runs', reason: 'the machine runs no sbd' },
-  /* 1 */ { kind: 'when', file, line: 43, column: 10, text: 'not isReset', reason: 'the machine is down' },
-  /* 2 */ { kind: 'if', file, line: 44, column: 8, text: 'hasDisk' },
-  /* 3 */ { kind: 'if', file, line: 45, column: 8, text: 'hasDisk and hasMessage' },
-  /* 4 */ { kind: 'assign', file, line: 45, column: 33, text: 'isReset := true', field: 'isReset' },
-  /* 5 */ { kind: 'if', file, line: 46, column: 8, text: 'armed(lastRead)' },
-  /* 6 */ { kind: 'assign', file, line: 50, column: 13, text: 'isReset := true', field: 'isReset' },
-  /* 7 */ { kind: 'assign', file, line: 52, column: 17, text: 'hasDisk := false', field: 'hasDisk' },
-  /* 8 */ { kind: 'assign', file, line: 55, column: 5, text: 'hasMessage := true', field: 'hasMessage' },
-  /* 9 */ { kind: 'assign', file, line: 58, column: 20, text: 'countsAsFenced := true', field: 'countsAsFenced' },
+  /* 0 */ { kind: 'when', file, line: 40, column: 10, text: 'config.runs', reason: 'the machine runs no sbd' },
+  /* 1 */ { kind: 'when', file, line: 46, column: 10, text: 'not isReset', reason: 'the machine is down' },
+  /* 2 */ { kind: 'if', file, line: 47, column: 8, text: 'hasDisk' },
+  /* 3 */ { kind: 'if', file, line: 48, column: 8, text: 'hasDisk and hasMessage' },
+  /* 4 */ { kind: 'assign', file, line: 48, column: 33, text: 'isReset := true', field: 'isReset' },
+  /* 5 */ { kind: 'if', file, line: 49, column: 8, text: 'armed(lastRead)' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 13, text: 'isReset := true', field: 'isReset' },
+  /* 7 */ { kind: 'assign', file, line: 55, column: 17, text: 'hasDisk := false', field: 'hasDisk' },
+  /* 8 */ { kind: 'assign', file, line: 58, column: 5, text: 'hasMessage := true', field: 'hasMessage' },
+  /* 9 */ { kind: 'assign', file, line: 61, column: 20, text: 'countsAsFenced := true', field: 'countsAsFenced' },
 ]
 
 const rulesOfSbdTarget: Rules<SbdTargetConfig, SbdTargetState> = {
@@ -262,8 +296,8 @@ export interface SbdAnnouncementsConfig {
 
 export interface SbdAnnouncementsState {
   readonly members: SortedSet<NodeId>
-  readonly running: SortedSet<NodeId>
-  readonly known: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly running: SortedMap<NodeId, SbdDaemon>
+  readonly known: SortedMap<NodeId, SortedMap<NodeId, SbdDaemon>>
   /** The nodes for which some member would call the device. */
   readonly fenceable: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -277,9 +311,9 @@ type SbdAnnouncementsWork = Work<SbdAnnouncementsConfig, SbdAnnouncementsState>
 function freshOfSbdAnnouncements(): SbdAnnouncementsState {
   return {
     members: setOf<NodeId>([1, 2, 3]),
-    running: emptySet<NodeId>(),
-    known: mapOf<NodeId, SortedSet<NodeId>>(
-      [[1, emptySet<NodeId>()], [2, emptySet<NodeId>()], [3, emptySet<NodeId>()]],
+    running: emptyMap<NodeId, SbdDaemon>(),
+    known: mapOf<NodeId, SortedMap<NodeId, SbdDaemon>>(
+      [[1, emptyMap<NodeId, SbdDaemon>()], [2, emptyMap<NodeId, SbdDaemon>()], [3, emptyMap<NodeId, SbdDaemon>()]],
     ),
     fenceable: emptySet<NodeId>(),
     armed: emptySet(),
@@ -302,7 +336,8 @@ function reactOfSbdAnnouncements(name: string): Reaction<SbdAnnouncementsWork> {
   return match<string, Reaction<SbdAnnouncementsWork>>(name)
     .with('start', () => () => {})
     .with('FormRingWithout', () => (x, { body }) => onFormRingWithout(x, body as FormRingWithout))
-    .with('ToggleSbd', () => (x, { body }) => onToggleSbd(x, body as ToggleSbd))
+    .with('StopSbd', () => (x, { body }) => onStopSbd(x, body as StopSbd))
+    .with('StartSbd', () => (x, { body }) => onStartSbd(x, body as StartSbd))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -312,16 +347,18 @@ function onFormRingWithout(x: SbdAnnouncementsWork, { absent }: FormRingWithout)
   announce(x)
 }
 
-function onToggleSbd(x: SbdAnnouncementsWork, { node }: ToggleSbd): void {
+function onStopSbd(x: SbdAnnouncementsWork, { node }: StopSbd): void {
   const { config, state } = x
   // no majority would hear of the stop
-  if (!x.asked(3, has(state.members, node) || !has(state.running, node) || config.careless)) return x.refuse(3)
-  state.running = x.wrote(
-    4,
-    has(state.running, node)
-      ? without(state.running, setOf<NodeId>([node]))
-      : union(state.running, setOf<NodeId>([node])),
-  )
+  if (!x.asked(3, has(state.members, node) || config.careless)) return x.refuse(3)
+  state.running = x.wrote(4, dropKeys(state.running, setOf<NodeId>([node])))
+  announce(x)
+}
+
+function onStartSbd(x: SbdAnnouncementsWork, { node, disk }: StartSbd): void {
+  const { state } = x
+  if (!x.asked(5, !has(state.running, node))) return x.refuse(5) // its sbd runs
+  state.running = x.wrote(6, put(state.running, node, SbdDaemon$({ disks: onDisk(disk), ioTimeout: 3 })))
   announce(x)
 }
 
@@ -333,27 +370,19 @@ function announce(x: SbdAnnouncementsWork): void {
       put(
         state.known,
         n,
-        sbdNodesAfter(
-          valueAt(state.known, n, '118:50'),
-          mapOf<NodeId, boolean>(state.members.items.map(m => [m, has(state.running, m)] as const)),
-        ),
+        sbdNodesAfter(valueAt(state.known, n, '134:50'), state.members, keepKeys(state.running, state.members)),
       ),
     )
   }
-  const heard = mapOf<NodeId, SbdAnnouncement>(
-    state.members.items.map(
-      n2 => [n2, SbdAnnouncement$({ runs: has(state.running, n2), known: valueAt(state.known, n2, '119:65') })] as const
-    ),
-  )
   state.fenceable = x.wrote(
     1,
-    only(
-      keysOf(state.known),
-      target => state.members.items.some(
-        n3 => mayCallSbd('off', target, agreedSbdNodes(valueAt(state.known, n3, '123:75'), heard))
-      ),
-    ),
+    only(keysOf(state.known), target => state.members.items.some(n2 => fences(x, n2, target))),
   )
+}
+
+function fences({ state }: SbdAnnouncementsReading, n: NodeId, target: NodeId): boolean {
+  const seen = lastSeen(target, valueAt(state.known, n, '138:33'), keepKeys(state.known, state.members))
+  return mayCallSbd('off', seen) && seen.items.every(one => shareMajority(onDisk('a'), one.disks))
 }
 
 const settingsOfSbdAnnouncements: Settings<SbdAnnouncementsConfig> = {
@@ -367,20 +396,22 @@ const settingsOfSbdAnnouncements: Settings<SbdAnnouncementsConfig> = {
 }
 
 const sitesOfSbdAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 118, column: 24, text: 'known[n] := sbdNodesAfter(known[n], { m: m in running for m in members })', field: 'known' },
-  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'fenceable := { target for target in keys(known) where exists n in members: mayCallSbd("off", target, agreedSbdNodes(known[n], heard)) }', field: 'fenceable' },
-  /* 2 */ { kind: 'assign', file, line: 109, column: 5, text: 'members := keys(known) - { absent }', field: 'members' },
-  /* 3 */ { kind: 'when', file, line: 113, column: 10, text: 'node in members or node not in running or config.careless', reason: 'no majority would hear of the stop' },
-  /* 4 */ { kind: 'assign', file, line: 114, column: 5, text: 'running := if node in running then running - { node } else running + { node }', field: 'running' },
+  /* 0 */ { kind: 'assign', file, line: 134, column: 24, text: 'known[n] := sbdNodesAfter(known[n], members, running & members)', field: 'known' },
+  /* 1 */ { kind: 'assign', file, line: 135, column: 5, text: 'fenceable := { target for target in keys(known) where exists n in members: fences(n, target) }', field: 'fenceable' },
+  /* 2 */ { kind: 'assign', file, line: 120, column: 5, text: 'members := keys(known) - { absent }', field: 'members' },
+  /* 3 */ { kind: 'when', file, line: 124, column: 10, text: 'node in members or config.careless', reason: 'no majority would hear of the stop' },
+  /* 4 */ { kind: 'assign', file, line: 125, column: 5, text: 'running := running - { node }', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 129, column: 10, text: 'node not in running', reason: 'its sbd runs' },
+  /* 6 */ { kind: 'assign', file, line: 130, column: 5, text: 'running[node] := SbdDaemon(disks: onDisk(disk), ioTimeout: 3)', field: 'running' },
 ]
 
 const rulesOfSbdAnnouncements: Rules<SbdAnnouncementsConfig, SbdAnnouncementsState> = {
   state: [
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'running', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'running', shape: { kind: 'map', key: { kind: 'node' }, of: SbdDaemonShape }, durable: false },
     {
       name: 'known',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'node' }, of: SbdDaemonShape } },
       durable: false,
     },
     { name: 'fenceable', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -392,7 +423,7 @@ const rulesOfSbdAnnouncements: Rules<SbdAnnouncementsConfig, SbdAnnouncementsSta
 
 /** The announcements of three nodes, kept by one machine. The members of a ring hear each other at once. */
 export const SbdAnnouncements: Machine<SbdAnnouncementsConfig, SbdAnnouncementsState, {
-  hears: FormRingWithout | ToggleSbd,
+  hears: FormRingWithout | StopSbd | StartSbd,
   emits: never,
   messages: never,
 }> = {
@@ -405,7 +436,7 @@ export const SbdAnnouncements: Machine<SbdAnnouncementsConfig, SbdAnnouncementsS
   state: rulesOfSbdAnnouncements.state,
   timers: [],
   receives: [],
-  hears: [FormRingWithoutShape, ToggleSbdShape],
+  hears: [FormRingWithoutShape, StopSbdShape, StartSbdShape],
   sends: [],
   emits: [],
   sites: sitesOfSbdAnnouncements,

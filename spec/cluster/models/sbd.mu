@@ -2,12 +2,12 @@
 ///
 /// `fence_sbd` writes the message, and reports success after `msgwait`. The target's sbd reads its slot once a second, and resets the machine
 /// if it finds the message. It feeds the watchdog for as long as its last read is younger than its I/O timeout plus that second. A target
-/// that has lost its disk therefore lasts up to 4 s longer than the watchdog's timeout, and `msgwait` has to cover both.
+/// that has lost its disk therefore lasts that much longer than the watchdog's timeout, and `msgwait` has to cover both.
 ///
 /// The models check that the target has been reset when the fencer reports success (`wasReset`). They assume that a read takes no time or
 /// fails, that the watchdog works as `cluster/watchdog` assumes, and that sbd runs on the target (`SbdNotRunning`).
 
-use cluster/sbd-fencing: SbdAnnouncement, agreedSbdNodes, mayCallSbd, sbdNodesAfter
+use cluster/sbd-fencing: SbdDaemon, SbdDisks, lastSeen, mayCallSbd, sbdNodesAfter, shareMajority, shortestMsgwait
 
 /// Faults at the target: its sbd hangs or is killed, or its reads of the disk fail from now on.
 signal SbdHangs
@@ -17,8 +17,11 @@ signal WriteMessage
 
 machine SbdTarget {
   config {
-    watchdog: duration = 5s
-    msgwait: duration = 10s
+    /// In seconds.
+    watchdog: int = 5
+    ioTimeout: int = 3
+    /// By how much `msgwait` exceeds the shortest one that a device accepts.
+    margin: int = 0
     runs: bool = true
   }
   state {
@@ -28,10 +31,10 @@ machine SbdTarget {
     countsAsFenced: bool = false
   }
   timer nextRead = 1s
-  /// How long a read counts as recent: the default I/O timeout of 3 s, and one round of the loop.
-  timer lastRead = 4s
-  timer bite = config.watchdog
-  timer fencerWaits = config.msgwait
+  /// How long a read counts as recent: the I/O timeout, and one round of the loop.
+  timer lastRead = (config.ioTimeout + 1) * 1s
+  timer bite = config.watchdog * 1s
+  timer fencerWaits = (shortestMsgwait(config.watchdog, 1, config.ioTimeout) + config.margin) * 1s
 
   on start {
     when config.runs else "the machine runs no sbd"
@@ -74,9 +77,14 @@ model SbdInTime {
   expect holds, distinct 423
 }
 
+model SbdSlowReads of SbdInTime {
+  nodes { ioTimeout: 10 }
+  expect holds, distinct 1_306
+}
+
 /// A `msgwait` that only just exceeds the watchdog's timeout is too short for a target that has lost its disk.
 model SbdShortMsgwait of SbdInTime {
-  nodes { msgwait: 9s }
+  nodes { margin: -1 }
   expect violated wasReset
 }
 
@@ -89,8 +97,11 @@ model SbdNotRunning of SbdInTime {
 
 /// A ring forms of all nodes but this one.
 signal FormRingWithout(absent: Node)
-/// The operator stops or starts the sbd of a node.
-signal ToggleSbd(node: Node)
+/// The operator stops the sbd of a node, or starts it on one disk. The device writes to the disk "a".
+signal StopSbd(node: Node)
+signal StartSbd(node: Node, disk: text)
+
+fn onDisk(uuid: text): SbdDisks = SbdDisks(count: 1, uuids: { uuid })
 
 /// The announcements of three nodes, kept by one machine. The members of a ring hear each other at once.
 machine SbdAnnouncements {
@@ -100,8 +111,8 @@ machine SbdAnnouncements {
   }
   state {
     members: set<Node> = { 1, 2, 3 }
-    running: set<Node> = {}
-    known: map<Node, set<Node>> = { 1: {}, 2: {}, 3: {} }
+    running: map<Node, SbdDaemon> = {}
+    known: map<Node, map<Node, SbdDaemon>> = { 1: {}, 2: {}, 3: {} }
     /// The nodes for which some member would call the device.
     fenceable: set<Node> = {}
   }
@@ -109,19 +120,23 @@ machine SbdAnnouncements {
     members := keys(known) - { absent }
     announce()
   }
-  on ToggleSbd(node) {
-    when node in members or node not in running or config.careless else "no majority would hear of the stop"
-    running := if node in running then running - { node } else running + { node }
+  on StopSbd(node) {
+    when node in members or config.careless else "no majority would hear of the stop"
+    running := running - { node }
+    announce()
+  }
+  on StartSbd(node, disk) {
+    when node not in running else "its sbd runs"
+    running[node] := SbdDaemon(disks: onDisk(disk), ioTimeout: 3)
     announce()
   }
   routine announce() {
-    for n in members { known[n] := sbdNodesAfter(known[n], { m: m in running for m in members }) }
-    let heard = { n: SbdAnnouncement(runs: n in running, known: known[n]) for n in members }
-    fenceable := {
-      target
-      for target in keys(known)
-      where exists n in members: mayCallSbd("off", target, agreedSbdNodes(known[n], heard))
-    }
+    for n in members { known[n] := sbdNodesAfter(known[n], members, running & members) }
+    fenceable := { target for target in keys(known) where exists n in members: fences(n, target) }
+  }
+  fn fences(n: Node, target: Node): bool {
+    let seen = lastSeen(target, known[n], known & members)
+    return mayCallSbd("off", seen) and forall one in seen: shareMajority(onDisk("a"), one.disks)
   }
 }
 
@@ -131,11 +146,13 @@ model SbdAnnounced {
   nodes 1 of SbdCluster
   world {
     operator FormRingWithout(absent in { 0, 1, 2, 3 }) at any node <= 5
-    operator ToggleSbd(node in { 1, 2, 3 }) at any node <= 6
+    operator StopSbd(node in { 1, 2, 3 }) at any node <= 2
+    operator StartSbd(node in { 1, 2, 3 }, disk in { "a", "b" }) at any node <= 4
   }
-  always runsSbd: 1.fenceable subset 1.running
+  always runsSbd: 1.fenceable subset keys(1.running)
+  always readsDisk: forall _, daemon in 1.running & 1.fenceable: daemon.disks == onDisk("a")
   sometimes fencesLostNode: not 1.fenceable subset 1.members
-  expect holds, distinct 3_900
+  expect holds, distinct 49_686
 }
 
 model SbdStoppedUnheard of SbdAnnounced {

@@ -6,7 +6,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/models/fence-consent: FencersOverlapThrice, SplitReboot, Unfencing, UnfencingOverlaps
 use cluster/models/late-consent: ConsentKilled, ConsentLateMessages, ConsentWitnessesKilled
 use cluster/fence-history: FenceHistory
-use cluster/models/sbd: SbdAnnounced, SbdAnnouncements
+use cluster/models/sbd: SbdAnnounced, SbdAnnouncements, SbdSlowReads, SbdTarget
 use cluster/watchdog: Watchdog, WatchdogWitness
 use cluster/models/fence-history: FenceHistories, FencingOrderDropped
 use cluster/models/watchdog: WatchdogSplit, WatchdogSpares, WatchdogLate, WatchdogDeserted, WatchdogDeparts,
@@ -80,8 +80,20 @@ mutant AwaitsDroppedOrder of FenceHistory on FencingOrderDropped {
 
 /// A node that was away fences by sbd, although the other member has seen the target end its sbd.
 mutant TrustsOldAnnouncement of SbdAnnouncements on SbdAnnounced {
-  change `agreedSbdNodes(known[n], heard)` to `known[n]`
+  change `known & members` to `known & { n }`
   caught by runsSbd
+}
+
+/// A message counts as fencing although the target's sbd reads another disk.
+mutant WritesToOtherDisk of SbdAnnouncements on SbdAnnounced {
+  change `shareMajority(onDisk("a"), one.disks)` to `one.disks.count == 1`
+  caught by readsDisk
+}
+
+/// The device allows only for sbd's default I/O timeout.
+mutant AssumesQuickReads of SbdTarget on SbdSlowReads {
+  change `shortestMsgwait(config.watchdog, 1, config.ioTimeout)` to `shortestMsgwait(config.watchdog, 1, 3)`
+  caught by wasReset
 }
 
 /// A node that has returned during the delay of its device is rebooted all the same.

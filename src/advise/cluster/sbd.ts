@@ -1,5 +1,6 @@
+import { shortestMsgwait } from '../../../gen/cluster/sbd-fencing.ts'
 import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
-import { type Given, type SbdFile, type SbdHeader, shortestMsgwait } from '../../formats/sbd.ts'
+import { defaultIoTimeout, disksIn, type Given, ioTimeoutIn, type SbdFile, type SbdHeader } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
 import { type Cluster, type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, secondsOf } from './cluster.ts'
 
@@ -14,7 +15,7 @@ export function sbdMismatches(cluster: Cluster): readonly Mismatch[] {
   const diskless = configs.filter(one => headers.length === 0 || disksOf(one).length === 0)
   const watchdogs = [...headers.map(one => one.watchdog), ...diskless.map(watchdogOf)]
   return [
-    ...headers.flatMap(shortMsgwait),
+    ...headers.flatMap(one => shortMsgwait(one, Math.max(...cluster.sbd.map(ioTimeoutOf)))),
     ...watchdogs.flatMap(one => slowQuorumDevice(one, cluster)),
     ...(cib ? headers.flatMap(one => shortFencing(one, cib)) : []),
     ...(cib ? configs.flatMap(one => [...shortSelfFencing(one, headers, cib), ...devices(one, cib)]) : []),
@@ -37,8 +38,10 @@ export function hasDisk({ cib, sbd }: Cluster): boolean {
 }
 
 function disksOf({ settings }: SbdFile): readonly string[] {
-  return (settings.get('SBD_DEVICE')?.value ?? '').split(/[;\s]+/).filter(one => one !== '')
+  return disksIn(settings.get('SBD_DEVICE')?.value)
 }
+
+const ioTimeoutOf = ({ settings }: SbdFile): number => ioTimeoutIn(settings.get('SBD_OPTS')?.value)
 
 function watchdogOf({ settings, file }: SbdFile): Given<number> {
   const given = settings.get('SBD_WATCHDOG_TIMEOUT')
@@ -46,16 +49,18 @@ function watchdogOf({ settings, file }: SbdFile): Given<number> {
 }
 
 /** Twice the watchdog timeout, as sbd advises. A node that has lost its disk feeds its watchdog for 4 s more (spec/cluster/models/sbd.mu). */
-const leastMsgwait = (watchdog: number): number => Math.max(2 * watchdog, shortestMsgwait(watchdog))
+const leastMsgwait = (watchdog: number): number =>
+  Math.max(2 * watchdog, shortestMsgwait(watchdog, 1, defaultIoTimeout))
 
-function shortMsgwait({ watchdog, msgwait }: SbdHeader): Mismatch[] {
-  const least = leastMsgwait(watchdog.value)
+function shortMsgwait({ watchdog, msgwait, loop }: SbdHeader, ioTimeout: number): Mismatch[] {
+  const shortest = shortestMsgwait(watchdog.value, loop, ioTimeout)
+  const least = Math.max(leastMsgwait(watchdog.value), shortest)
   if (msgwait.value >= least) return []
-  const isUnsafe = msgwait.value < shortestMsgwait(watchdog.value)
+  const isUnsafe = msgwait.value < shortest
   const effect = isUnsafe
     ? "under Pacemaker, a node may count as fenced before it has reset. Muster's nodes do not fence through such a disk"
     : 'that leaves little margin, under Pacemaker and under Muster'
-  const meaning = `msgwait (${msgwait.value} s) is less than ${least === 2 * watchdog.value ? 'twice' : '5 s more than'} the watchdog timeout (${watchdog.value} s): ${effect}.`
+  const meaning = `msgwait (${msgwait.value} s) is less than ${least === 2 * watchdog.value ? 'twice' : `${least - watchdog.value} s more than`} the watchdog timeout (${watchdog.value} s): ${effect}.`
   const remedy = `with the cluster stopped, create the header again with msgwait ${least} (sbd -4)`
   return [mismatch(isUnsafe ? 'error' : 'warning', 'timeoutsFit', [msgwait, watchdog], meaning, remedy)]
 }

@@ -235,7 +235,7 @@ export function createResources(options: ResourcesOptions): Resources {
       running,
       dispatching(context),
       sbd,
-      fencing(context, sbd.agreed),
+      fencing(context, sbd.lastSeen),
       manual,
       confirmations,
       tickets,

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import { realFiles } from '../host/files.ts'
 import { failing, replaceCalls, scratchFolder } from '../testing/disk.ts'
-import { sbdRuns } from './agents/sbd.ts'
+import { runningSbd, sbdDaemonOf } from './agents/sbd.ts'
 import { sbdNodes } from './fencing/sbd-nodes.ts'
 import { openRecords } from './records/records.ts'
 import { emptyMemory, recordsContext } from './testing/records.ts'
@@ -15,23 +15,29 @@ test('a list that cannot be updated is removed, so that a restart does not rely 
     const context = recordsContext({ ...realFiles, write }, kept, log)
     return sbdNodes(openRecords(folder, context), context, { members: () => [1, 2], setOwn: vi.fn() })
   }
+  const seen = nodes => [1, 2].filter(id => nodes.lastSeen(id).size > 0)
   const running = start(memory)
   const announce = (...ids: number[]) =>
-    running.handlerFor('AttributesAre')({ written: new Map(ids.map(id => [id, new Map([['#sbd', {}]])])) })
+    running.handlerFor('AttributesAre')({
+      written: new Map(ids.map(id => [id, new Map([['#sbd', { exact: '1 3' }]])])),
+    })
   announce(1, 2)
   write.mockImplementationOnce(failing('ENOSPC'))
   announce(1)
   expect(log).toHaveBeenCalledWith('resource', expect.stringMatching(/cannot update.*ENOSPC/), 'warning')
-  expect([running.agreed().items, start().agreed().items]).toEqual([[1], []])
+  expect([running, start()].map(seen)).toEqual([[1], []])
   // Without a reset, the successor finds the list in memory, and stores it.
-  expect([start(memory).agreed().items, start().agreed().items]).toEqual([[1], [1]])
+  expect([start(memory), start()].map(seen)).toEqual([[1], [1]])
 })
 
+const uuid = '0f5b1c4e-7a52-4d0c-9d53-2b6f3c8e91aa'
 const healthy = {
   '/run/sbd.pid': '42\n',
   '/proc/42/cmdline': 'sbd: inquisitor\0',
   '/proc/42/fd/3': '/dev/watchdog0',
-  '/etc/default/sbd': 'SBD_DEVICE=/dev/a\n',
+  '/proc/42/task/42/children': '43 44 ',
+  '/proc/43/cmdline': `sbd: watcher: /dev/a - slot: 0 - uuid: ${uuid}\0`,
+  '/etc/default/sbd': 'SBD_DEVICE="/dev/a;/dev/b"\nSBD_OPTS="-v -I 10"\n',
 }
 
 test.each([
@@ -50,7 +56,7 @@ test.each([
     readlinkSync: read,
     readdirSync: () => ['3'],
   })
-  const runs = sbdRuns()
+  const runs = runningSbd()
   restore()
-  expect(runs).toBe(expected)
+  expect(runs).toEqual(expected ? sbdDaemonOf(2, [uuid], 10) : undefined)
 })

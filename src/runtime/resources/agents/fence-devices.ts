@@ -10,7 +10,7 @@ import type { AgentPaths } from './paths.ts'
 import { pause, type RunControl, runProgram } from './program.ts'
 import { notInstalled, unimplemented } from './results.ts'
 import { isSbdDevice, sbdParameters } from './sbd.ts'
-import { whyMsgwaitIsShort } from './sbd-header.ts'
+import { readHeaders, whyNoReset } from './sbd-header.ts'
 
 interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
@@ -42,8 +42,8 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     if ('why' in agent) return notInstalled(agent.why)
     switch (task) {
       case 'start': {
-        const unsafe = isSbdDevice(type) && (await whyMsgwaitIsShort(parameters, paths, control))
-        if (unsafe) return { ...done, code: codes.notConfigured, reason: unsafe }
+        const unsafe = isSbdDevice(type) && (await unsafeSbdStart(parameters, control))
+        if (unsafe) return unsafe
         const ended = await runFenceAgent(agent, { action: 'monitor', parameters, timeout }, control)
         if (succeeded(ended.status, ended.code)) started.add(resource)
         return ended
@@ -63,6 +63,17 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     }
   }
 
+  /** A device that does not fit only this node's sbd may still start on another node. */
+  async function unsafeSbdStart(
+    parameters: Operation['parameters'],
+    control: RunControl,
+  ): Promise<ActionResult | undefined> {
+    const [headers, own] = [await readHeaders(parameters, paths, control), control.system.runningSbd?.()]
+    const reason = whyNoReset(headers, own ? [own] : [])
+    const code = whyNoReset(headers, []) ? codes.notConfigured : codes.notInstalled
+    return reason === undefined ? undefined : { ...done, code, reason }
+  }
+
   async function fence(fencing: Fencing, control: RunControl): Promise<ActionResult> {
     const { device, action, target, timeout, revoked, undelayed, startBy = Infinity } = fencing
     const { agent, parameters } = resolve(device, control)
@@ -71,7 +82,8 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     if (!known.has(device.type)) remember(device.type, await readFenceTraits(agent, control))
     const traits = known.get(device.type)
     const resets = !isQuery(action) && action !== 'on'
-    const unsafe = resets && isSbdDevice(device.type) && (await whyMsgwaitIsShort(parameters, paths, control))
+    const unsafe =
+      resets && isSbdDevice(device.type) && whyNoReset(await readHeaders(parameters, paths, control), fencing.sbd ?? [])
     if (unsafe) return { ...done, code: codes.notConfigured, reason: unsafe }
     const signal = revoked ? AbortSignal.any([control.signal, revoked]) : control.signal
     if (!isQuery(action) && !undelayed)

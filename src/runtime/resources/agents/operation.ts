@@ -1,3 +1,5 @@
+import type { SbdDaemon } from '../../../../gen/cluster/sbd-fencing.ts'
+
 /** One action of one resource on this node. */
 export interface Operation {
   /** The instance as agents know it: `web`, or `web:1` of a unique clone. */
@@ -36,6 +38,8 @@ export interface Fencing {
   readonly undelayed?: boolean
   /** The agent is not started after this time, on the scale of `clock.now()`. */
   readonly startBy?: number | undefined
+  /** The target's sbd, as each member has last seen it. */
+  readonly sbd?: readonly SbdDaemon[]
 }
 
 /** The result of an action. */

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import type { Readable, Writable } from 'node:stream'
+import type { SbdDaemon } from '../../../../gen/cluster/sbd-fencing.ts'
 import type { Account } from '../../../os/accounts.ts'
 import { execErrorOf, spawnOrdinary } from '../../../os/priority.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
@@ -46,7 +47,7 @@ export interface AgentSystem {
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
   readonly siteVariables?: () => Environment
-  readonly sbdRuns?: () => boolean
+  readonly runningSbd?: () => SbdDaemon | undefined
   readonly sbdSettings?: () => SbdSettings
   /** The user for alert agents, if it differs from the node's. */
   readonly alertAccount?: () => Account | undefined

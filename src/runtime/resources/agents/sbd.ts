@@ -1,5 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
-import { readSbd } from '../../../formats/sbd.ts'
+import type { SbdDaemon } from '../../../../gen/cluster/sbd-fencing.ts'
+import { rec, setOf } from '../../../core/value.ts'
+import { disksIn, ioTimeoutIn, readSbd } from '../../../formats/sbd.ts'
 
 /** The `SBD_…` variables. */
 export type SbdSettings = Readonly<Record<string, string>>
@@ -21,7 +23,7 @@ export function sbdParameters(
   const parameters = new Map([['disable_timeout', 'true'], ...given])
   if (type !== 'external/sbd' && given.has('devices')) return parameters
   // Only recent versions of the agent read `SBD_DEVICE` themselves.
-  const devices = (given.get('sbd_device') || settings.SBD_DEVICE || '').split(/[;\s]+/).filter(Boolean)
+  const devices = disksIn(given.get('sbd_device') || settings.SBD_DEVICE)
   for (const name of ['sbd_device', 'crashdump', 'timeout_bypass']) parameters.delete(name)
   return parameters.set('devices', devices.join(','))
 }
@@ -37,15 +39,34 @@ export function sbdSettings(): SbdSettings {
   }
 }
 
-/** Whether sbd runs on this machine, holds a watchdog device open, and has a disk in its settings. */
-export function sbdRuns(): boolean {
-  if (!existsSync(pidFile)) return false
+export function sbdDaemonOf(count: number, uuids: Iterable<string>, ioTimeout: number): SbdDaemon {
+  return rec({ disks: rec({ count, uuids: setOf([...uuids]) }), ioTimeout })
+}
+
+/** The sbd of this machine, if it runs, holds a watchdog device open, and has a disk in its settings. */
+export function runningSbd(): SbdDaemon | undefined {
+  if (!existsSync(pidFile)) return undefined
   try {
     const pid = Number(readFileSync(pidFile, 'utf8'))
-    if (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sbd: inquisitor')) return false
+    if (!titleOf(pid).startsWith('sbd: inquisitor')) return undefined
     const opened = readdirSync(`/proc/${pid}/fd`).map(fd => readlinkSync(`/proc/${pid}/fd/${fd}`))
-    return opened.some(file => file.startsWith('/dev/watchdog')) && Boolean(sbdSettings().SBD_DEVICE)
+    const { SBD_DEVICE, SBD_OPTS } = sbdSettings()
+    const count = disksIn(SBD_DEVICE).length
+    if (count === 0 || !opened.some(file => file.startsWith('/dev/watchdog'))) return undefined
+    // Each disk has a watcher, whose title names what it really reads.
+    const watchers = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
+    const uuids = watchers.flatMap(one => / - uuid: ([\da-f-]{36})/.exec(titleOf(Number(one)))?.[1] ?? [])
+    return sbdDaemonOf(count, uuids, ioTimeoutIn(SBD_OPTS))
   } catch {
-    return false
+    return undefined
+  }
+}
+
+/** Empty once the process has ended. */
+function titleOf(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8')
+  } catch {
+    return ''
   }
 }

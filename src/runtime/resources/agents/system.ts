@@ -6,7 +6,7 @@ import { openInFlight } from './in-flight.ts'
 import { findIn } from './paths.ts'
 import { writePidFile } from './pid-file.ts'
 import { type AgentSystem, spawnProgram } from './program.ts'
-import { sbdRuns, sbdSettings } from './sbd.ts'
+import { runningSbd, sbdSettings } from './sbd.ts'
 import { writeTools } from './tool-folder.ts'
 import { installedTools } from './tools.ts'
 
@@ -22,7 +22,7 @@ export const realAgents: AgentSystem = {
   installedTools,
   writeTools,
   siteVariables,
-  sbdRuns,
+  runningSbd,
   sbdSettings,
   alertAccount: () => (process.geteuid?.() === 0 ? clusterAccount() : undefined),
   unitFolder: '/run/systemd/system',

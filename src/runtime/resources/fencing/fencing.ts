@@ -14,7 +14,7 @@ import type {
 } from '../../../../gen/cluster/fencer.ts'
 import { selfReset } from '../../../../gen/cluster/fencer.ts'
 import type { Announced, ApplyRequest } from '../../../../gen/cluster/messages.ts'
-import { mayCallSbd } from '../../../../gen/cluster/sbd-fencing.ts'
+import { mayCallSbd, type SbdDaemon } from '../../../../gen/cluster/sbd-fencing.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { List, rec, type SortedSet } from '../../../core/value.ts'
@@ -39,7 +39,7 @@ const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
 /** Calls the devices that the machine `Fencer` names, and logs the results. */
 export function fencing(
   { cluster, here, executor, sendSignal, log, system }: ResourceContext,
-  sbdNodes: () => SortedSet<NodeId>,
+  lastSbdOf: (node: NodeId) => SortedSet<SbdDaemon>,
 ): Listener {
   const abilitiesOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
@@ -74,7 +74,7 @@ export function fencing(
   async function shoot({ device, node: id, name, action, timeout, undelayed }: CallFenceAgent): Promise<void> {
     const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
-    if (isSbdDevice(type) && !mayCallSbd(action, id, sbdNodes())) {
+    if (isSbdDevice(type) && !mayCallSbd(action, lastSbdOf(id))) {
       log(
         'fencing',
         `${device} could not fence ${name}: it ran no sbd with a watchdog when a member last saw it`,
@@ -100,6 +100,7 @@ export function fencing(
       action: agentActionOf(action) as Fencing['action'],
       revoked: call.signal,
       undelayed,
+      ...(isSbdDevice(type) && { sbd: lastSbdOf(id).items }),
       startBy: action === 'on' ? consentEnds.get(id) : undefined,
     })
     const done = succeeded(status, code)

@@ -1,21 +1,17 @@
 import type { AttributesChanged, Departing } from '../../../../gen/cluster/messages.ts'
-import {
-  agreedSbdNodes,
-  announcesSbd,
-  type SbdAnnouncement,
-  sbdNodesAfter,
-} from '../../../../gen/cluster/sbd-fencing.ts'
+import { announcesSbd, lastSeen, type SbdDaemon, sbdNodesAfter } from '../../../../gen/cluster/sbd-fencing.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
-import { mapOf, rec, type SortedSet, setOf } from '../../../core/value.ts'
+import { mapOf, type SortedMap, type SortedSet, setOf } from '../../../core/value.ts'
+import { defaultIoTimeout } from '../../../formats/sbd.ts'
 import type { Listener } from '../../groups/listeners.ts'
 import { every } from '../../host/clock.ts'
+import { sbdDaemonOf } from '../agents/sbd.ts'
 import type { ResourceContext } from '../context.ts'
 import type { Records } from '../records/records.ts'
 
 interface SbdNodes extends Listener {
-  /** The nodes that ran sbd when each member last saw them. */
-  readonly agreed: () => SortedSet<NodeId>
+  readonly lastSeen: (node: NodeId) => SortedSet<SbdDaemon>
   readonly close: () => void
 }
 
@@ -24,43 +20,65 @@ interface Attributes {
   readonly setOwn: (name: string, value: string | null) => void
 }
 
+type Known = SortedMap<NodeId, SbdDaemon>
+
 export const runsAttribute = '#sbd'
-const knownAttribute = '#sbd-nodes'
+/** The ids of the nodes that a member has last seen with sbd, and their daemons, each as `ID:TEXT`. */
+const [knownAttribute, daemonsAttribute] = ['#sbd-nodes', '#sbd-daemons']
 const pollMs = 2000
+
+const textOf = ({ disks, ioTimeout }: SbdDaemon): string => [disks.count, ioTimeout, ...disks.uuids].join(' ')
+
+/** Reads the result of `textOf`. Any other text stands for a daemon of which nothing more is known. */
+export function daemonIn(text = ''): SbdDaemon {
+  const [count, ioTimeout, ...uuids] = /^\d+ \d+\b/.test(text) ? text.split(' ') : []
+  return sbdDaemonOf(Number(count ?? 0), uuids, Number(ioTimeout ?? defaultIoTimeout))
+}
+
+const knownOf = (ids: readonly NodeId[], daemons: readonly string[]): Known =>
+  mapOf(ids.map(id => [id, daemonIn(daemons.find(one => one.startsWith(`${id}:`))?.split(':')[1])] as const))
+const daemonsOf = (known: Known): string[] => known.values.map((one, i) => `${known.keys[i]}:${textOf(one)}`)
 
 /** Announces this node's sbd, and stores the announcements of all nodes, for `spec/cluster/sbd-fencing.mu`. */
 export function sbdNodes(records: Records, { system }: ResourceContext, { members, setOwn }: Attributes): SbdNodes {
-  const { sbdRuns, clock } = system
+  const { runningSbd, clock } = system
+  /** An array with the ids, and then the daemons. */
   const file = 'sbd-nodes.json'
-  const parse = (text: string): NodeId[] => JSON.parse(text).filter(Number.isSafeInteger)
-  let known = setOf(records.load(file, parse, 'no node is fenced by sbd until it has been seen again') ?? [])
-  let stored = known.items.join()
-  let announcements: (readonly [NodeId, SbdAnnouncement])[] = []
+  function parse(text: string): Known {
+    const items = JSON.parse(text)
+    return knownOf(items.filter(Number.isSafeInteger), items.map(String))
+  }
+  const print = (): string => JSON.stringify([...known.keys, ...daemonsOf(known)])
+  let known: Known = records.load(file, parse, 'no node is fenced by sbd until it has been seen again') ?? mapOf([])
+  let stored = print()
+  let memories: SortedMap<NodeId, Known> = mapOf([])
   let leavesResources = false
 
   function announce(): void {
-    setOwn(knownAttribute, known.items.join() || null)
-    setOwn(runsAttribute, announcesSbd(sbdRuns?.() === true, leavesResources) ? 'running' : null)
+    const own = runningSbd?.()
+    setOwn(daemonsAttribute, daemonsOf(known).join() || null)
+    setOwn(knownAttribute, known.keys.join() || null)
+    setOwn(runsAttribute, own && announcesSbd(leavesResources) ? textOf(own) : null)
   }
 
   function note({ written }: AttributesChanged): void {
     // `written` omits the members that have no attribute.
-    announcements = [...members()].map(id => {
-      const list = written.get(id)?.get(knownAttribute)?.exact.split(',').map(Number)
-      return [id, rec({ runs: written.get(id)?.has(runsAttribute) === true, known: setOf(list ?? []) })]
-    })
-    known = sbdNodesAfter(known, mapOf(announcements.map(([id, { runs }]) => [id, runs] as const)))
-    if (known.items.join() === stored) return
+    const listOf = (id: NodeId, name: string): string[] => written.get(id)?.get(name)?.exact.split(',') ?? []
+    const ids = [...members()]
+    memories = mapOf(ids.map(id => [id, knownOf(listOf(id, knownAttribute).map(Number), listOf(id, daemonsAttribute))]))
+    const announced = ids.flatMap(id => listOf(id, runsAttribute).map(text => [id, daemonIn(text)] as const))
+    known = sbdNodesAfter(known, setOf(ids), mapOf(announced))
+    if (print() === stored) return
     clock.soon(announce)
-    stored = known.items.join()
-    records.write(file, JSON.stringify(known.items))
+    stored = print()
+    records.write(file, stored)
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     [tags.AttributesChanged]: signal => note(signal as AttributesChanged),
     Regular: announce,
     StateSetAside: () => {
-      known = setOf([])
+      known = mapOf([])
       announce()
     },
     Departing: signal => {
@@ -70,7 +88,7 @@ export function sbdNodes(records: Records, { system }: ResourceContext, { member
   }
   return {
     handlerFor: kind => signalHandlers[kind],
-    agreed: () => agreedSbdNodes(known, mapOf(announcements)),
-    close: sbdRuns ? every(clock, pollMs, announce) : () => undefined,
+    lastSeen: node => lastSeen(node, known, memories),
+    close: runningSbd ? every(clock, pollMs, announce) : () => undefined,
   }
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { watchdogDevice } from './device.ts'
 
 /** A plain file in place of the device, beside a folder in place of sysfs. */
@@ -47,4 +47,16 @@ test('a timeout that differs from the announced one keeps the device from being 
   const device = watchdogDevice(file, sysfs)
   set('timeout', '60')
   expect(device.arm).toThrow(/timeout has changed/)
+})
+
+test('wdctl is asked for magic close if sysfs does not report it', () => {
+  const { file, sysfs } = standIn()
+  rmSync(path.join(sysfs, 'watchdog1', 'options'))
+  vi.stubEnv('PATH', sysfs)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const list = (flag: string) => writeFileSync(path.join(sysfs, 'wdctl'), `#!/bin/sh\necho ${flag}\n`, { mode: 0o755 })
+  list('KEEPALIVEPING')
+  expect(() => watchdogDevice(file, sysfs)).toThrow(/lacks magic close/)
+  list('MAGICCLOSE')
+  expect(watchdogDevice(file, sysfs).timeout).toBe(5000)
 })

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { closeSync, constants, existsSync, openSync, readFileSync, realpathSync, writeSync } from 'node:fs'
 import path from 'node:path'
 import { defectOf, minTimeoutSeconds } from '../../../../gen/cluster/watchdog-setup.ts'
@@ -8,31 +9,29 @@ export interface WatchdogDevice {
   readonly path: string
   /** Milliseconds. */
   readonly timeout: number
-  /** The requirement that the kernel does not show, if there is one. */
-  readonly unchecked?: string
   readonly arm: () => void
   readonly feed: () => void
   readonly disarm: () => void
 }
 
 /** WDIOF_MAGICCLOSE. */
-const magicClose = 0x100
-const magicCloseUnknown = 'is assumed to have magic close, which this kernel does not report: check it with wdctl'
+const magicCloseBit = 0x100
 
 /** A Linux watchdog device, not yet opened, since that starts it. Throws if it is unfit for fencing. */
 export function watchdogDevice(file: string, sysfs = '/sys/class/watchdog'): WatchdogDevice {
   const number = /^watchdog(\d*)$/.exec(path.basename(realpathSync(file)))?.[1]
   if (number === undefined) throw new Error('expected a watchdog device such as /dev/watchdog0')
   const attributes = path.join(sysfs, `watchdog${number || 0}`)
-  const timeout = checkedTimeout(attributes)
+  // wdctl opens the device, so all else is checked first.
+  checkedTimeout(attributes, true)
+  const timeout = checkedTimeout(attributes, hasMagicClose(file, attributes))
   let handle: number | undefined
   return {
     path: file,
     timeout,
-    ...(!existsSync(path.join(attributes, 'options')) && { unchecked: magicCloseUnknown }),
     arm: () => {
       if (handle !== undefined) return
-      if (checkedTimeout(attributes) !== timeout) throw new Error('its timeout has changed: restart this node')
+      if (checkedTimeout(attributes, true) !== timeout) throw new Error('its timeout has changed: restart this node')
       handle = openSync(file, constants.O_WRONLY | constants.O_NONBLOCK)
     },
     feed: () => {
@@ -47,7 +46,14 @@ export function watchdogDevice(file: string, sysfs = '/sys/class/watchdog'): Wat
   }
 }
 
-function checkedTimeout(attributes: string): number {
+/** Older kernels, such as that of Debian 12, report this only to a program that opens the device. */
+function hasMagicClose(file: string, attributes: string): boolean {
+  const options = path.join(attributes, 'options')
+  if (existsSync(options)) return (Number(readFileSync(options, 'utf8')) & magicCloseBit) !== 0
+  return execFileSync('wdctl', ['--flags-only', '--output', 'FLAG', file], { encoding: 'utf8' }).includes('MAGICCLOSE')
+}
+
+function checkedTimeout(attributes: string, magicClose: boolean): number {
   const read = (name: string): string => readFileSync(path.join(attributes, name), 'utf8').trim()
   if (!existsSync(path.join(attributes, 'timeout')))
     throw new Error(`${attributes}/timeout is missing: the kernel needs CONFIG_WATCHDOG_SYSFS`)
@@ -56,7 +62,7 @@ function checkedTimeout(attributes: string): number {
     rec({
       running: read('state') !== 'inactive',
       nowayout: read('nowayout') !== '0',
-      magicClose: existsSync(path.join(attributes, 'options')) ? (Number(read('options')) & magicClose) !== 0 : null,
+      magicClose,
       seconds: Number.isInteger(seconds) ? seconds : null,
     }),
   )

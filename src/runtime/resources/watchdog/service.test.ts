@@ -2,8 +2,8 @@ import { expect, test, vi } from 'vitest'
 import { failing } from '../../testing/disk.ts'
 import { watchdogService } from './service.ts'
 
-function serving(more: { unchecked?: string } = {}) {
-  const device = { path: 'mock', timeout: 5000, arm: vi.fn(), feed: vi.fn(), disarm: vi.fn(), ...more }
+function serving() {
+  const device = { path: 'mock', timeout: 5000, arm: vi.fn(), feed: vi.fn(), disarm: vi.fn() }
   const logged: string[] = []
   const sendSignal = vi.fn()
   const service = watchdogService(device, { sendSignal }, (_, text, severity) => logged.push(`${severity}: ${text}`))
@@ -20,15 +20,6 @@ test('a watchdog is announced only once it is armed, and repeated failures are l
   device.arm.mockReset()
   signal('ArmWatchdog')
   expect(sendSignal.mock.calls).toMatchObject([[{ kind: 'WatchdogArmed' }]])
-})
-
-test('an unchecked requirement is logged once, even if the first attempt to arm has failed', () => {
-  const { device, logged, signal } = serving({ unchecked: 'is assumed to have magic close' })
-  device.arm.mockImplementationOnce(failing('EBUSY'))
-  for (const kind of ['ArmWatchdog', 'ArmWatchdog', 'DisarmWatchdog', 'ArmWatchdog']) signal(kind)
-  expect(logged.filter(line => line.startsWith('warning'))).toEqual([
-    'warning: watchdog mock is assumed to have magic close',
-  ])
 })
 
 test('failures to feed and to disarm are logged, and do not end the daemon', () => {

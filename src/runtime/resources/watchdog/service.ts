@@ -33,7 +33,6 @@ export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefi
 /** Applies the signals of the machine `Watchdog` to the device. It has no `close`, so any other exit leaves the device armed. */
 export function watchdogService(device: WatchdogDevice, { sendSignal }: Pick<Host, 'sendSignal'>, log: Log): Service {
   let last = ''
-  let wasArmed = false
   function report(text: string, severity: Severity = 'info'): void {
     if (text !== last) log('watchdog', `watchdog ${device.path} ${text}`, severity)
     last = text
@@ -50,8 +49,6 @@ export function watchdogService(device: WatchdogDevice, { sendSignal }: Pick<Hos
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     ArmWatchdog: trying('armed', () => {
       device.arm()
-      if (!wasArmed && device.unchecked) report(device.unchecked, 'warning')
-      wasArmed = true
       report(armed)
       sendSignal(rec({ kind: 'WatchdogArmed' }))
     }),

@@ -3,6 +3,7 @@ import type { Clock } from '../../../runtime/host/clock.ts'
 import type { ProcessWitness } from '../../../runtime/host/witness.ts'
 import { type InFlightSystem, inFlightIn } from '../../../runtime/resources/agents/in-flight.ts'
 import type { AgentSystem, Outcome, Program, RunControl } from '../../../runtime/resources/agents/program.ts'
+import { sbdDaemonOf } from '../../../runtime/resources/agents/sbd.ts'
 import { type Machine, type Process, type RunningAgent, violate, type World } from '../world.ts'
 import { fenceAgent } from './fence-agent.ts'
 import { memoryOf } from './memory.ts'
@@ -17,7 +18,9 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
     clock,
     cores: 2,
     random: () => machine.r.next() / 2 ** 32,
-    ...(machine.site?.hasSbd && { sbdRuns: () => showsSbd(world, machine) }),
+    ...(machine.site?.hasSbd && {
+      runningSbd: () => (showsSbd(world, machine) ? sbdDaemonOf(1, ['disk'], 3) : undefined),
+    }),
     writePidFile: () => undefined,
     openInFlight: (folder, log, memory = memoryOf(process, folder)) =>
       inFlightIn(memory, log, inFlightSystem(process, clock)),
