@@ -74,8 +74,3 @@ export function orderOf(graph: Graph): readonly string[] {
   )
   return [...new Set(pairs)]
 }
-
-/** Whether an action of the graph can never run. Pacemaker's controller then gives up the transition as invalid. */
-export function isInvalid(graph: Graph): boolean {
-  return [...graph].some(([id, { inputs }]) => inputs.some(input => !graph.has(input)) || awaited(graph, id).has(id))
-}

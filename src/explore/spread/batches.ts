@@ -10,8 +10,6 @@ export interface Batch {
 
 /** The successors of more rounds per rank would not fit in the CPU cache. */
 const roundsPerRank = 2
-/** The number of states per rank in a full batch. */
-export const statesPerRank = roundsPerRank * round.most
 
 /**
  * Chooses the batches. Ranks must follow exactly the rounds of a single process, because ids depend on them. One round is too little
