@@ -6,7 +6,7 @@ import { checkParsed } from '../lang/check-parsed.ts'
 import { bareTexts } from '../lang/elaborate/hash.ts'
 import { parse } from '../lang/parse.ts'
 import { thorough } from '../testing/random.ts'
-import { examplesFolder, loadModels, loadSpecs, machinesOf, modelsOf } from './load.ts'
+import { examplesFolder, loadFiles, loadModels, loadSpecs, machinesOf, modelsOf } from './load.ts'
 import { unknownModelMessage } from './no-model.ts'
 
 const whole = await loadSpecs()
@@ -38,6 +38,20 @@ describe('the specs of a few models', () => {
     const { diagnostics } = await loadModels(['Plain'], folder)
     expect(diagnostics.filter(one => one.code === 'MU050').map(one => one.message)).toEqual(['`isHot` is never called'])
   })
+  test('a name that two files declare is an error, and a part finds its machine, in any layout', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'muster-specs-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const part = 'signal Inc part of Counter { on Inc { n := 1 } }'
+    const model = 'model Count { nodes 1 of Counting always small: 1.n < 2 }'
+    const counter = `machine Counter { state { n: int = 0 } include inc }\nstack Counting = Counter ${model}`
+    writeFileSync(path.join(folder, 'counter.mu'), counter)
+    writeFileSync(path.join(folder, 'inc.mu'), part)
+    const { program } = await loadFiles([{ module: 'inc', file: path.join(folder, 'inc.mu'), text: part }], folder)
+    expect(program && [...machinesOf(program).keys()]).toEqual(['Counter'])
+    writeFileSync(path.join(folder, 'copy.mu'), `use counter: Counting\n${model}`)
+    expect((await loadModels(['Count'], folder)).diagnostics.map(one => one.code)).toContain('MU021')
+  })
+
   test('an example is found by name, also beside another model, and is no part of the shipped specs', async () => {
     const { diagnostics, sources } = await loadModels(['Paxos', 'TwoPhase3'])
     expect(diagnostics).toEqual([])

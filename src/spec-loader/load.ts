@@ -131,8 +131,9 @@ export async function loadFiles(files: readonly Source[], folder?: string): Prom
  */
 export async function loadModels(names: readonly string[], folder?: string): Promise<Specs> {
   const among = (home: string, sources: readonly Listed[]): Promise<Specs> | undefined => {
-    const roots = names.flatMap(name => sources.find(one => declaresModel(one.read(), name))?.read() ?? [])
-    return roots.length > 0 && roots.length === names.length ? loadClosure(home, sources, roots) : undefined
+    // A name that is declared twice must be reported, so all such files are loaded.
+    const roots = names.map(name => sources.map(one => one.read()).filter(one => declaresModel(one, name)))
+    return roots.length > 0 && roots.every(one => one.length > 0) ? loadClosure(home, sources, roots.flat()) : undefined
   }
   for (const home of new Set(folder === undefined ? [specFolder(), shippedFolder()] : [folder])) {
     const found = among(home, listSources(home))
@@ -144,7 +145,7 @@ export async function loadModels(names: readonly string[], folder?: string): Pro
 }
 
 export function declaresModel({ text }: Source, name: string): boolean {
-  return /^\w+$/.test(name) && text.includes(name) && new RegExp(`^[ \\t]*model\\s+${name}\\b`, 'm').test(text)
+  return /^\w+$/.test(name) && text.includes(name) && new RegExp(`\\bmodel\\s+${name}\\b`).test(codeOf(text))
 }
 
 /** Sources of a folder, and after them the modules of the library that they use. */
@@ -211,22 +212,26 @@ function closureAmong(listed: readonly Listed[], roots: readonly Source[]): Sour
   const includersOf = ({ module }: Source): Source[] => {
     including ??= listed
       .map(one => one.read())
-      .filter(({ text }) => text.includes('include') && /^[ \t]*include\s/m.test(text))
+      .filter(({ text }) => text.includes('include') && /\binclude\s/.test(codeOf(text)))
       .map(one => [one, usedBy(one)])
     return including.flatMap(([one, used]) => (used.some(part => part.module === module) ? [one] : []))
   }
   for (const source of found.values()) {
     // A part is checked with the machine that includes it.
-    const machines = /^[ \t]*part\s+of\b/m.test(source.text) ? includersOf(source) : []
+    const machines = /\bpart\s+of\b/.test(codeOf(source.text)) ? includersOf(source) : []
     for (const one of [...usedBy(source), ...machines]) if (!found.has(one.module)) found.set(one.module, one)
   }
   return [...found.values()]
 }
 
+/** A text without its comments and strings. */
+function codeOf(text: string): string {
+  return text.replace(/\/\/.*|"(?:[^"\\\n]|\\.)*"/g, '')
+}
+
 /** The modules that a file uses or includes. It does not parse, and accepts any layout. */
 function usesOf({ text }: Source): string[] {
-  const code = text.replace(/\/\/.*|"(?:[^"\\\n]|\\.)*"/g, '')
-  const found = code.matchAll(/\b(?:use|include)\s+(\w+(?:\s*[/-]\s*\w+)*)/g)
+  const found = codeOf(text).matchAll(/\b(?:use|include)\s+(\w+(?:\s*[/-]\s*\w+)*)/g)
   return [...found].map(([, path = '']) => path.replace(/\s/g, ''))
 }
 
