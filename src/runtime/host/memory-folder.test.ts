@@ -19,6 +19,17 @@ test('the records of a state folder that was moved aside are discarded, except t
   expect(recordsOf(state, memory).names()).toEqual(['action-1'])
 })
 
+test('a probe restores the records that another program has deleted, and none that the daemon has removed', () => {
+  const { state, memory: root } = machine()
+  const memory = path.join(root, 'records')
+  mkdirSync(root, 0o700)
+  for (const name of ['active-web', 'action-1']) recordsOf(state, memory).write(name, name)
+  recordsOf(state, memory).remove('action-1')
+  fs.rmSync(root, { recursive: true })
+  expect(recordsOf(state, memory).probe()).toBeUndefined()
+  expect(recordFolder(memory).names().map(recordFolder(memory).read)).toEqual(['active-web'])
+})
+
 test('the records of 0.7.0 name no folder, and are kept', () => {
   const { state, memory } = machine()
   recordFolder(memory).write('active-web', '{}')

@@ -1,5 +1,15 @@
 /* A folder for the records that have to outlast a daemon whatever the state of its disk, but not a reset of the machine. */
-import { closeSync, readdirSync, realpathSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { checkTrusted, createFile, makeTrustedFolder, readTrustedFile } from '../../os/trust.ts'
@@ -17,7 +27,7 @@ export interface RecordFolder {
   readonly remove: (name: string) => void
   /** The file of a record, for another process to write. A simulated folder has none. */
   readonly fileOf?: (name: string) => string
-  /** Returns the reason if there is no space for new records, apart from the reserve. */
+  /** Writes again the records of this process that another has deleted. Returns the reason if there is no space besides the reserve. */
   readonly probe?: () => string | undefined
   /** Removes the folder if it is empty. The next write makes it again. */
   readonly tidy: () => void
@@ -59,14 +69,22 @@ const ofMachine = /^(action-|status-of-|halted$)/
 /** A record takes whole pages, and the keeper of an agent needs one more. */
 const slackBytes = 2 * 4096
 
+/** By folder and name, the records that this process has written and not removed. logind may delete a user's files at a logout. */
+const writtenTo = new Map<string, Map<string, string>>()
+
 /** The records of the daemon of a state folder, with a reserve. Those of a folder that once had the same path are removed. */
 export function recordsOf(stateFolder: string, folder = memoryPathOf(stateFolder)): RecordFolder {
   const records = recordFolder(folder)
   const reserve = memoryReserveIn(path.dirname(folder))
   const owner = attempt(() => String(statSync(stateFolder, { bigint: true }).ino))
+  const written = writtenTo.getOrInsert(folder, new Map())
+  const remove = (name: string): void => {
+    written.delete(name)
+    records.remove(name)
+  }
   const found = records.read(ownerName)
   if (owner !== undefined && found !== undefined && found !== owner)
-    for (const name of [...records.names().filter(one => !ofMachine.test(one)), ownerName]) records.remove(name)
+    for (const name of [...records.names().filter(one => !ofMachine.test(one)), ownerName]) remove(name)
   let isMarked = false
 
   function writeWithReserve(name: string, text: string): void {
@@ -77,6 +95,7 @@ export function recordsOf(stateFolder: string, folder = memoryPathOf(stateFolder
       reserve.release(Buffer.byteLength(text) + slackBytes)
       records.write(name, text)
     }
+    written.set(name, text)
   }
 
   function write(name: string, text: string): void {
@@ -88,6 +107,7 @@ export function recordsOf(stateFolder: string, folder = memoryPathOf(stateFolder
 
   function probe(): string | undefined {
     try {
+      for (const [name, text] of written) if (!existsSync(path.join(folder, name))) writeWithReserve(name, text)
       reserve.fill()
       records.write('.probe', '\n')
       return undefined
@@ -101,12 +121,12 @@ export function recordsOf(stateFolder: string, folder = memoryPathOf(stateFolder
 
   function tidy(): void {
     if (records.names().length > 0) return
-    for (const name of [ownerName, '.new']) records.remove(name)
+    for (const name of [ownerName, '.new']) remove(name)
     records.tidy()
     isMarked = false
   }
 
-  return { ...records, write, probe, tidy }
+  return { ...records, write, remove, probe, tidy }
 }
 
 /**

@@ -1,16 +1,18 @@
 import { match } from 'ts-pattern'
+import { instanceOf as instanceOfHistory } from '../../../gen/cluster/cleanup.ts'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { holdersOfTicket, unprovenHolders, unprovenRoles } from '../../../gen/cluster/gate/unproven.ts'
 import type { ActivationRefused, Refusal, TicketHeldBack } from '../../../gen/cluster/gate.ts'
 import type { Cluster, PlansDiffer } from '../../../gen/cluster/messages.ts'
-import type { Job } from '../../../gen/cluster/outcomes.ts'
+import { type Job, mayRun, nodeHistoryOf, showsFailure } from '../../../gen/cluster/outcomes.ts'
+import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { taskPromote, taskStart } from '../../../gen/policy/ocf.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import { counter, printMetrics } from '../control/metrics.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { printable } from './agents/results.ts'
-import { nameIn } from './cluster.ts'
+import { entryIn, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { instanceOf } from './operations.ts'
 import { abridgedList } from './remote/dispatch.ts'
@@ -89,6 +91,27 @@ export function deletionWarnings(controller: ControllerState | undefined, next: 
       const names = abridgedList(nodes.items.map(id => nameIn(cluster, id)))
       return printable(`${name} may still be active on ${names}, and its deletion may not stop it there`)
     })
+}
+
+/** Names the instances that no probe has been able to find, if `isChanged` says that the next probe would look for another. */
+export function unfindableInstances(
+  controller: ControllerState | undefined,
+  isChanged: (name: string) => boolean,
+): string[] {
+  if (!controller) return []
+  const { cluster } = controller.replica
+  return [...unprovenRoles(cluster, controller.roles)].flatMap(([id, roles]) => {
+    const { histories } = nodeHistoryOf(entryIn(cluster, id) as NodeEntry)
+    const node = nameIn(cluster, id)
+    return histories.items
+      .filter(one => roles.has(instanceOfHistory(one)) && isChanged(one.name))
+      .filter(({ outcomes }) => !mayRun(outcomes) && outcomes.items.some(showsFailure))
+      .map(({ name }) =>
+        printable(
+          `${name} may still be active on ${node}, and a probe with another agent or other parameters could miss it${adviceText(name, [node], 'stopped')}`,
+        ),
+      )
+  })
 }
 
 function refusalText(

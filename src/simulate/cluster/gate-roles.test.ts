@@ -165,3 +165,19 @@ test('a failing probe with on-fail=ignore is not repeated without end', async ()
   expect(violation).toBeUndefined()
   expect(log.match(/a1: monitor of address failed/g).length).toBeLessThan(10)
 })
+
+test.each([
+  ['is refused while no probe can find the instance', { checkAgents: true }, [refresh], /could miss it.*use --force/],
+  ['warns with --force', { checkAgents: false }, [refresh], /"warnings":.*could miss it/],
+  [
+    'is accepted while the history shows the instance',
+    { checkAgents: true, dryRun: true },
+    [],
+    /^(?!.*could miss it).*"xml":/,
+  ],
+])('a change of the parameters %s', async (_, strictness, faults, answer) => {
+  const parameter = '<instance_attributes id="more"><nvpair id="other" name="other" value="1"/></instance_attributes>'
+  const cib = pair().sites[0].cib.replace('<operations>', `${parameter}$&`)
+  const { answers } = await play(faults, { requests: [{ do: 'cib-replace', cib, ...strictness }] })
+  expect(JSON.stringify(answers)).toMatch(answer)
+})

@@ -12,7 +12,7 @@ import type { Executor } from '../agents/run.ts'
 import { unfencingWarnings } from '../fence-coverage.ts'
 import { type AbilitiesOf, unassignedDevices, unassignedText } from '../fencing/topology.ts'
 import { whyNotRemoved } from '../remote/nodes.ts'
-import { deletionWarnings } from '../safeguards.ts'
+import { deletionWarnings, unfindableInstances } from '../safeguards.ts'
 import { lostBanWarnings } from './changes.ts'
 import { enabledUnits } from './enabled-units.ts'
 import { overlapWarnings } from './overlap-warnings.ts'
@@ -22,7 +22,7 @@ import { repeatedValueWarnings } from './unique-values.ts'
 export interface Strictness {
   /** Set if the operator replaces the whole CIB. The conflicting CIBs that were preserved then count as resolved. */
   readonly whole?: boolean
-  /** Refuses a change that introduces an agent which this node lacks. By default that is only a warning. */
+  /** Refuses what `--force` would accept, such as an agent that this node lacks. By default that is only a warning. */
   readonly checkAgents?: boolean | undefined
   /** The cluster has run this version before, so what a stored CIB may have is only a warning. */
   readonly restores?: boolean
@@ -53,17 +53,23 @@ interface Guard {
 }
 
 const always = (): boolean => true
+const unlessForced = (request: Strictness): boolean => request.checkAgents === true
 
 const guards: readonly Guard[] = [
   { find: ({ root, result, request }) => (request.restores ? [] : newMaskErrors(root, result)), refuses: always },
   { find: ({ before, after }) => [whyNotRemoved(before, after) ?? []].flat(), refuses: always },
   {
     find: missingAgents,
-    refuses: request => request.checkAgents === true,
+    refuses: unlessForced,
     advice: 'Correct the name or install the agent. If only other nodes need it, use --force',
   },
   { find: ({ before, after, executor }) => enabledUnits(before, after, executor), refuses: always },
   { find: newUnassignedDevices, refuses: always },
+  {
+    find: draft => unfindableInstances(draft.controller, name => isProbedDifferently(draft, name)),
+    refuses: unlessForced,
+    advice: 'If the change restores the agent and the parameters with which it was started, use --force',
+  },
   { find: ({ before, after }) => overlapWarnings(before, after) },
   { find: ({ controller, after }) => deletionWarnings(controller, after) },
   { find: ({ root, result, request }) => (request.whole ? lostBanWarnings(root, result) : []) },
@@ -91,6 +97,12 @@ async function newUnassignedDevices({ before, after, root, result, isChanged, ab
   const found = await unassignedDevices(after, abilitiesOf)
   const known = found.length > 0 ? await unassignedDevices(before, abilitiesOf) : []
   return found.filter(one => !known.includes(one)).map(unassignedText)
+}
+
+function isProbedDifferently({ before, after, isChanged }: Draft, name: string): boolean {
+  const [was, now] = [before, after].map(({ cib }) => cib.resources.items.find(one => one.name === name))
+  if (!was || !now) return false
+  return isChanged(name) || was.class !== now.class || was.provider !== now.provider || was.type !== now.type
 }
 
 const maxNamed = 10
