@@ -3,7 +3,7 @@
 /** The hash of each machine and monitor, by module and name. */
 export const $hashes = {
   'cluster/attributes.Attributes': 'c782103c43199dd7e1153815c9a4d018aa3c84daad8930c10ab0b113ba1e172c',
-  'cluster/controller.Controller': '58f0f1ad5f39c11e1cb8ef589535498c6acd5e77b035e7f12540e514df52c937',
+  'cluster/controller.Controller': 'cd87dcee33333905a123aaaaea27cc163d9802cb4a430fabf51a09ef706c3c74',
   'cluster/disruptions.NoNeedlessDisruption': 'ae496fd7c682db16fa5b816ac554a2ac79599e55bf98a9c630083af8edd8b587',
   'cluster/dry-runs.DryRunHolds': 'f6bf811f21fb2ea6eee645dcbb1482fdd1c8fb52aed6b29ac732b3b46c974609',
   'cluster/executor.Executor': 'd849883adeb652b5baefd698748213011be83962367eb647ba25c2c881e3927d',
@@ -79,9 +79,9 @@ export const $hashes = {
   'cluster/models/ring-refinement.Onlooker': 'f9673bddaa8050c1acbee49d78dfa885e7e587372f4dd1f2b2c82333ff43eb8f',
   'cluster/models/sbd.SbdTarget': '3b1dd824c172a5a1d02592f0ed0fa79698ab98125d91d9653ee48e582adf67c3',
   'cluster/models/sbd.SbdAnnouncements': '783a26517632105adf69fa9348cc33068a737700fe95091d6df37d9bf3af8749',
-  'cluster/models/scripted.Loopback': 'dc5ddfa664660dc69acaf81fbe4d0578c79700f3b531e9357391562672dae2cb',
-  'cluster/models/scripted.TicketSocket': '56e007d0f90575a85271d71da47d6484ffbcb22215ec9a36134807f190be348b',
-  'cluster/models/settling.PromptAgents': 'd4134b4afcb4d7a4f3c9348dcce84eb3665f2aa5bfa44b40a6bab49ec8c830f5',
+  'cluster/models/scripted.Loopback': '90c36ab6f494889d639ba3cdadb322c9db827aa0ed21ba07b8e9270459f58253',
+  'cluster/models/scripted.TicketSocket': '5b3d8f93e68577691321033e5f2c08f054023fb5b05b34e7de86be47b4ba4a48',
+  'cluster/models/settling.PromptAgents': 'e8aa4c265be7c251c3c2d6a598c59e42c5f162f8a7e629be160a646e3893636b',
   'cluster/models/slow-disk.LateDisk': 'b2c22a7ab3448d00646e39b2d8bc3c6bb0ecb318ac79a25865c1a6fa03374d7e',
   'cluster/models/ticket-members.TicketOperator': '59272e252ec403e27d7d9f31a58e0132f0c94b85ee1810479d25bf537ad2fce9',
   'cluster/models/time.WallClock': '5602bc250610d1588ce55ee776bf7ff217f538596e4789417f6fc5052f46e421',
@@ -197,7 +197,7 @@ export const $hashes = {
   'ticket/config-replication.ConfigReplica': '6200ec665b1aa40852f562c00d1ca6e5e2a45d1dd36035de6742d2b7c481ae8f',
   'ticket/forwarder.Forwarder': '60587aa81b47ca8be6bb485247ea313c7dd47809f2663ed92a31fd10ebe6614a',
   'ticket/manual.ManualTicket': 'c1c1df17c413ec619dbf16b88ecdadf9838a986dd7997616000ee23674d1d989',
-  'ticket/members/registry-members.RegistryMembers': 'a311f290d1de1665c9f0c4951aabedb7c47821d1cd719bd4b7efa22ab5ba0072',
+  'ticket/members/registry-members.RegistryMembers': '37ccf2c205f9fdab44bec073f3a8e100fe9e2052d4fa8ed9940c22e469f06b0b',
   'ticket/models/config-replication.ReplicatingSite':
     '832f7075558f217a632929c5322635bebd37a6319b1bef297f03881b006a5640',
   'ticket/models/config-replication.ConfigKept': 'bf1a457e45a2b2ab85818730c851392c297e70c189a7de5ae5e4bc662951e929',

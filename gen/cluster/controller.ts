@@ -1823,9 +1823,12 @@ function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged):
   }
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
-    : state.stale
+    : state.stale && (size(state.restarting) === 0 || state.plansAlways)
         ? state.restarting
-        : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
+        : union(
+            state.restarting,
+            restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written)),
+          )
   abortExcept(x, completing, 'the transient attributes have changed')
   afterEvent(x)
 }
@@ -3365,7 +3368,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:114:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       noteProbed(x, h, job)
@@ -3401,22 +3404,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       150,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:145:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:146:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:146:36'),
-        'spec/cluster/controller/requests.mu:146:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:147:36'),
+        'spec/cluster/controller/requests.mu:147:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:148:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:149:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:147:9',
+          'spec/cluster/controller/requests.mu:148:9',
         ),
       })
     } else if (x.asked(151, has(keysOf(state.reports), n))) {
@@ -3425,10 +3428,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:152:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:152:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:153:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:153:48').own,
           ),
-          'spec/cluster/controller/requests.mu:152:9',
+          'spec/cluster/controller/requests.mu:153:9',
         ),
       })
     }
@@ -3441,7 +3444,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:157:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:158:50')] as const
           ),
         ),
       ),
@@ -5104,8 +5107,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:128:24'),
-    'spec/cluster/controller/requests.mu:128:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:129:24'),
+    'spec/cluster/controller/requests.mu:129:7',
   ).name !==
     name2 &&
     !has(online(x), node) &&
@@ -5564,11 +5567,11 @@ const sites: readonly Site[] = [
   /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
   /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
   /* 147 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 105, column: 8, text: 'not quorate' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 106, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 151, column: 17, text: 'n in keys(reports)' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 156, column: 8, text: 'given.hosts != before.hosts' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 106, column: 8, text: 'not quorate' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 152, column: 17, text: 'n in keys(reports)' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 157, column: 8, text: 'given.hosts != before.hosts' },
   /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },

@@ -29,7 +29,7 @@ import { taskStart, taskStop } from '../policy/ocf.ts'
  * dispatched the start. This controller always begins that start, and computes the next transition after it.
  *
  * Any other cause of an abort cancels the start, and so does a change of a promotion score, since a failover must not wait for it.
- * `RestartKeepsAttribute` (cluster/models/settling) checks this.
+ * `RestartKeepsAttribute` and `CloneRestartKeepsAttributes` (cluster/models/settling) check this.
  */
 
 const PseudoAction$ = maker<StepCommand>('kind')

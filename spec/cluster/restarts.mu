@@ -5,7 +5,7 @@
 /// dispatched the start. This controller always begins that start, and computes the next transition after it.
 ///
 /// Any other cause of an abort cancels the start, and so does a change of a promotion score, since a failover must not wait for it.
-/// `RestartKeepsAttribute` (cluster/models/settling) checks this.
+/// `RestartKeepsAttribute` and `CloneRestartKeepsAttributes` (cluster/models/settling) check this.
 
 use policy/ocf: taskStart, taskStop
 use cluster/attribute-values: AttributeValue

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, among, append, emptySet, has, negate, union, without } from '../../../src/core/ops.ts'
+import { alter, among, append, emptySet, has, negate, size, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -144,13 +144,13 @@ export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
-      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '174:54'), { name: 'address' })),
+      resources: append(given3.cib.resources, alter(itemAt(sized(1).cib.resources, 0, '174:54'), { name: 'address' })),
     }),
   })
   const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
   const location = Location$({
     name: 'up',
-    resource: 1,
+    resource: size(given3.cib.resources) - 1,
     role: unknown_,
     rule,
     score: negate(infinity),
@@ -163,6 +163,20 @@ export function needingAttribute(given2: Cluster): Cluster {
   return given3
 }
 
+export function withWebCloned(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  const web = itemAt(given3.cib.resources, 0, '211:13')
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      resources: List.of<ResourceEntry>(
+        alter(web, { name: 'webs', sort: 'Clone', members: List.of<number>(1) }),
+        alter(web, { parent: 0 }),
+      ),
+    }),
+  })
+  return given3
+}
+
 /** A promotable clone without monitors, whose first node has the highest promotion score. */
 export function favouringFirst(count: number): Cluster {
   let cluster: Cluster = promotable(sized(count), false)
@@ -171,8 +185,8 @@ export function favouringFirst(count: number): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         1,
-        alter(itemAt(cluster.cib.resources, 1, '237:3'), { operations: List.of<Operation>() }),
-        '237:3',
+        alter(itemAt(cluster.cib.resources, 1, '264:3'), { operations: List.of<Operation>() }),
+        '264:3',
       ),
     }),
   })
@@ -181,15 +195,15 @@ export function favouringFirst(count: number): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '238:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '265:3'), {
           promotions: replaceAt(
-            itemAt(cluster.cib.nodes, 0, '238:3').promotions,
+            itemAt(cluster.cib.nodes, 0, '265:3').promotions,
             0,
-            alter(itemAt(itemAt(cluster.cib.nodes, 0, '238:3').promotions, 0, '238:3'), { score: 1000 }),
-            '238:3',
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '265:3').promotions, 0, '265:3'), { score: 1000 }),
+            '265:3',
           ),
         }),
-        '238:3',
+        '265:3',
       ),
     }),
   })

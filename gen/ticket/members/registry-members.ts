@@ -563,7 +563,10 @@ function learnList(x: RegistryMembersWork): void {
       adopt(x, theirs.version, theirs.members)
     }
   }
-  if (x.asked(7, subset(keysOf(state.settings.members), sharingFile(x)))) {
+  const registryExists = keepKeys(state.statements, sitesOf(state.settings.members)).values.some(
+    it2 => it2.agreement.version >= firstVersion
+  )
+  if (x.asked(7, subset(keysOf(state.settings.members), sharingFile(x)) && !registryExists)) {
     found(x, firstVersion, state.settings.members)
   }
 }
@@ -880,7 +883,7 @@ function basis(x: RegistryMembersReading): Basis {
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '237:20'),
+    incarnation: valueAt(state.processes, peer, '240:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -1003,12 +1006,12 @@ const sites: readonly Site[] = [
   /* 4 */ { kind: 'when', file, line: 147, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
   /* 5 */ { kind: 'if', file, line: 148, column: 8, text: 'agreesOnList(settings)' },
   /* 6 */ { kind: 'if', file, line: 170, column: 10, text: 'isLater or isChosen' },
-  /* 7 */ { kind: 'if', file, line: 172, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 8 */ { kind: 'if', file, line: 179, column: 8, text: 'addresses != contacts' },
-  /* 9 */ { kind: 'assign', file, line: 182, column: 5, text: 'contacts := addresses', field: 'contacts' },
-  /* 10 */ { kind: 'assign', file, line: 183, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
-  /* 11 */ { kind: 'if', file, line: 185, column: 8, text: 'modesDiffer() != modesDiffered' },
-  /* 12 */ { kind: 'assign', file, line: 186, column: 5, text: 'modesDiffered := modesDiffer()', field: 'modesDiffered' },
+  /* 7 */ { kind: 'if', file, line: 173, column: 8, text: 'keys(settings.members) subset sharingFile() and not registryExists' },
+  /* 8 */ { kind: 'if', file, line: 182, column: 8, text: 'addresses != contacts' },
+  /* 9 */ { kind: 'assign', file, line: 185, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 10 */ { kind: 'assign', file, line: 186, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
+  /* 11 */ { kind: 'if', file, line: 188, column: 8, text: 'modesDiffer() != modesDiffered' },
+  /* 12 */ { kind: 'assign', file, line: 189, column: 5, text: 'modesDiffered := modesDiffer()', field: 'modesDiffered' },
   /* 13 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 86, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
   /* 14 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 18, text: 'incarnation != 0' },
   /* 15 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 89, column: 22, text: 'incarnation != 0' },

@@ -171,11 +171,11 @@ model NewAgentProbed {
 
 /// `address` may run only where the attribute `up` is set.
 fn needingAttribute(inout given: Cluster) {
-  given.cib.resources := append(given.cib.resources, given.cib.resources[0] with { name: "address" })
+  given.cib.resources := append(given.cib.resources, sized(1).cib.resources[0] with { name: "address" })
   let rule: Rule = Attribute(name: "up", test: Undefined, than: valueOne, as: Text)
   let location = Location(
     name: "up",
-    resource: 1,
+    resource: size(given.cib.resources) - 1,
     role: unknown,
     rule: rule,
     score: -infinity,
@@ -205,6 +205,33 @@ model RestartKeepsAttribute {
   always undisturbed: "address" not in toSet(1.stops)
   sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.PromptAgents.active
   expect holds, distinct 24
+}
+
+fn withWebCloned(inout given: Cluster) {
+  let web = given.cib.resources[0]
+  given.cib.resources := [web with { name: "webs", variant: Clone, members: [1] }, web with { parent: Some(0) }]
+}
+
+/// The same for a clone, whose instances delete their attributes one after the other.
+model CloneRestartKeepsAttributes {
+  nodes members: 2 of PromptNode {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: needingAttribute(withWebCloned(sized(2))), comparesPlans: false },
+    PromptAgents { publishes: true },
+    Console { base: needingAttribute(withWebCloned(sized(2))) },
+    Replicator { comparesDigests: false }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream
+    timers early <= 0
+    operator Command(wish in { Redefine }) at 1 <= 1
+  }
+  monitors SoundPlans
+  begins idle: forall n in members: n.idle and "web" in n.PromptAgents.active
+  always undisturbed: no n in members: "address" in toSet(n.stops)
+  sometimes restarts: forall n in members: n.idle and n.stops == ["web"] and "web" in n.PromptAgents.active
+  expect holds, distinct 752
 }
 
 /// An operator changes parameters in maintenance mode, restarts the resource by hand, refreshes it, and ends the maintenance.

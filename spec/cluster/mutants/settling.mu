@@ -3,8 +3,8 @@
 use cluster/controller: Controller
 use cluster/models/dry-run: Forecaster
 use cluster/models/ordinary-day: DryRunOfCleanup, PromotedAfterProbe
-use cluster/models/settling: BothPromotionsFail, NewAgentProbed, PromotionBacksOff, RefreshedAfterRestartByHand,
-  RestartKeepsAttribute, RevokeBesideRestart
+use cluster/models/settling: BothPromotionsFail, CloneRestartKeepsAttributes, NewAgentProbed, PromotionBacksOff,
+  RefreshedAfterRestartByHand, RestartKeepsAttribute, RevokeBesideRestart
 
 /// A revocation waits for a graph without any stop, and each further transition restarts a healthy resource.
 mutant RevocationWaitsForRestarts of Controller on RevokeBesideRestart {
@@ -22,6 +22,12 @@ mutant OldAgentsHistoryTrusted of Controller on NewAgentProbed {
 /// The deletion of an attribute by a stop interrupts the restart, and the next transition stops what needs the attribute.
 mutant AttributeInterruptsRestart of Controller on RestartKeepsAttribute {
   change `restarting := completing` to `restarting := {}`
+  caught by undisturbed
+}
+
+/// Only the instance that has deleted its attribute first completes its restart.
+mutant OnlyFirstInstanceRestarts of Controller on CloneRestartKeepsAttributes {
+  change `aborted and (restarting == {} or plansAlways)` to `aborted`
   caught by undisturbed
 }
 

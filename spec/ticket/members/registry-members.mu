@@ -169,7 +169,10 @@ machine RegistryMembers {
           and theirs.members == settings.members
       if isLater or isChosen { adopt(theirs.version, theirs.members) }
     }
-    if keys(settings.members) subset sharingFile() { found(firstVersion, settings.members) }
+    let registryExists = exists _, it in statements & sitesOf(settings.members): it.agreement.version >= firstVersion
+    if keys(settings.members) subset sharingFile() and not registryExists {
+      found(firstVersion, settings.members)
+    }
   }
 
   routine publish(facts: LeaseFacts) {

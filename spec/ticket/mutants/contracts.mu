@@ -2,7 +2,7 @@
 
 use ticket/members/registry-members: RegistryMembers
 use ticket/ticket: Ticket
-use ticket/models/contracts/members: LeaseOnAnyList, ListGrows, ListShrinks
+use ticket/models/contracts/members: LeaseOnAnyList, ListGrows, ListReturns, ListShrinks
 use ticket/models/late-messages: BoundUnderDrift
 use ticket/models/latency: LeaseDeployed, TicketDeployed
 
@@ -34,6 +34,12 @@ mutant BacksAnyList of Ticket on LeaseOnAnyList {
 mutant StepsPastLease of RegistryMembers on ListGrows {
   change `and it.steady and it.settled` to `and it.steady`
   caught by listContract
+}
+
+/// A new site founds a registry, although another site of its file has stated the list of one that has retired it.
+mutant FoundsBesideRegistry of RegistryMembers on ListReturns {
+  change `sharingFile() and not registryExists` to `sharingFile()`
+  caught by foundedOnce
 }
 
 /// A member that has forgotten its promise accepts the removal of any site.

@@ -110,6 +110,12 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
     case 'restart':
       if (activeNodes(target.withStatus(), { resource }).length === 0)
         throw new ToolError(exit.noSuchObject, `${resource} is not active, so it cannot be restarted`)
+      if (
+        instancesOf(target.withStatus(), resource).some(
+          one => one.nodes.length > 0 && !one.instance.managed && !one.instance.blocked,
+        )
+      )
+        throw new ToolError(exit.unsatisfied, `${resource} is unmanaged or in maintenance, so it cannot be restarted`)
       await target.cluster().ask({ do: 'resources-restart', resource, node, timeout: timeoutOf(flags.timeout) })
       return ''
     case 'move':

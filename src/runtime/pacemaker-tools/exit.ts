@@ -18,6 +18,7 @@ export const exit = {
   unsafe: 107,
   exists: 108,
   multiple: 109,
+  unsatisfied: 113,
   timeout: 124,
 } as const
 

@@ -73,6 +73,20 @@ model ListGrows of ListRules {
   expect holds, distinct 36_892
 }
 
+/// A site is retired, and is then to replace the other one together with a new site. That one first hears of a list without them.
+model ListReturns of ListRules {
+  nodes old: 3
+  nodes new: 1 of OverAnyLease { MemberHost { first: { 2, 3, 4 } }, RegistryMembers { callsRoll: false } }
+  world {
+    operator EditFile(members in { { 1, 3 } }) at { 1, 3 } <= 2
+    operator EditFile(members in { { 2, 3, 4 } }) at { 2, 3 } <= 2
+  }
+  begins founded: forall n in old: n.isAgreed
+  always foundedOnce: 4.agreement.version != 2 or 4.agreement.members == listOf(three)
+  sometimes returned: 4.agreement.members == listOf({ 2, 3, 4 }) and 4.agreement.version > 3
+  expect holds, distinct 3_565
+}
+
 /// For steered walks: four members with any files, and with all faults.
 model ListDeep of ListRules {
   nodes old: 3
