@@ -26,7 +26,10 @@ export function acceptedAs(
   const isBarred = [...state].some(line =>
     /^nodes\/.*instance_attributes.* name=fail-count-one#.*=INFINITY$/.test(line),
   )
-  if (isBarred && /--(?:ban|move) -r one\b/.test(command) && isAll(/^[+-]constraints\/rsc_location\[cli-\w+-one\b/))
-    return 'a permanent attribute that is named like a fail count moves no resource'
+  // The resource then runs on different nodes. A ban names its node, and a new parameter clears its fail count there.
+  const followsPlacement =
+    (/--(?:ban|move) -r one\b/.test(command) && isAll(/^[+-]constraints\/rsc_location\[cli-\w+-one\b/)) ||
+    (/ -r one -[pd] /.test(command) && isAll(/^[+-]transient on \w+ fail-count-one#/))
+  if (isBarred && followsPlacement) return 'a permanent attribute that is named like a fail count moves no resource'
   return undefined
 }
