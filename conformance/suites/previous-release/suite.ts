@@ -101,13 +101,17 @@ const todaysTree = `(cd "$1"; git ls-files -z --cached --others --exclude-standa
   cp -al "$1/node_modules/." node_modules || cp -af "$1/node_modules/." node_modules
   git init -q; git fetch -q "$1" HEAD; git reset -q FETCH_HEAD`
 
-/** The old tests import the source by its paths, which users never see. Each module that has moved is exported from its old path too. */
-const oldPaths = `git -C "$1" diff --name-status --find-renames=30% -l0 --diff-filter=R ${previousCommit} -- src conformance/checker |
+/**
+ * The old tests import the source by its paths, which users never see. Each module that has moved is exported from its old path too.
+ * fast-check has also lost its default export.
+ */
+const fitOldImports = `git -C "$1" diff --name-status --find-renames=30% -l0 --diff-filter=R ${previousCommit} -- src conformance/checker |
   while read -r _ from to; do
     [[ $from == *.ts && $from != *.test.ts && ! -e $from && -e $to ]] || continue
     mkdir -p "\${from%/*}"
     echo "export * from './$(realpath --relative-to="\${from%/*}" "$to")'" >"$from"
-  done`
+  done
+  find src/cli conformance -name '*.ts' -exec sed -i "s/^import fc from/import * as fc from/" {} +`
 
 interface TestReport {
   readonly numTotalTests: number
@@ -124,8 +128,7 @@ async function commands(folder: string): Promise<Played> {
     folder,
     `${todaysTree}
     find src/cli -name '*.test.ts' -delete; old 'src/cli/*.test.ts'
-    ${oldPaths}
-    find src/cli -name '*.test.ts' -exec sed -i "s/^import fc from/import * as fc from/" {} +
+    ${fitOldImports}
     npx vitest run src/cli --exclude src/cli/check/models.test.ts --reporter json --outputFile report.json >/dev/null 2>&1 || true`,
   )
   const report = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as TestReport
@@ -145,7 +148,7 @@ async function live(folder: string): Promise<Played> {
     `${todaysTree}
     mv conformance today; old 'conformance/*'; cp -r today/checker conformance
     cp today/lab/hosts/{muster,installed}.ts conformance/lab/hosts; rm -r today
-    ${oldPaths}
+    ${fitOldImports}
     npm run build >/dev/null
     node dist/conformance/main.js --daemons --json >report.json || test -s report.json`,
   )
