@@ -1,4 +1,7 @@
-/** The tests of the previous release that may fail. Each either expects a result that was wrong, or depends on nothing that users see. */
+/**
+ * The tests of the previous release that may fail. Each expects a result that was wrong, depends on nothing that users see,
+ * or meets a change for which the changelog has a step.
+ */
 export const excuses: readonly (readonly [name: RegExp, reason: string])[] = [
   [/^module cluster\//, "It uses the controller's modules, which are internal, or is built on a model that does."],
   [
@@ -17,4 +20,42 @@ export const excuses: readonly (readonly [name: RegExp, reason: string])[] = [
     / in votequorum\/scenarios\/(?:devices|exchanges|histories|outcomes)$|^scenario "(?:a delisted node stays until it is fenced|a member joins, commits, recovers for four visits)/,
     'Its model expects the default of a setting, and now gets the deployed value.',
   ],
+  [
+    /^scenario "(?:a registry's owner times|an owner that has moved|a grant waits for a silent|boothd (?:waits|follows)|a revoke waits for the stop|a higher bidder|a floating member is silent).* in ticket\/scenarios\/(?:election|handover)-rules$/,
+    'It expects the times of a lease without the wait for the stop, or without the allowance for slewed clocks.',
+  ],
+  [/^scenario "a manual grant lasts through a restart/, 'A manual grant now waits for the answers of all sites.'],
+  [
+    /^src\/cli\/(?:commands\/grammar\.test\.ts: .* what muster |resources\/(?:admission|lifetimes|operating|resources)\.test|quorum\.test|node\/untrusted\.test|run\/run\.test\.ts: (?:.* is misuse|a finding ends)|setup\/setup\.test\.ts: (?:"--|adding|the first CIB|a change that|a pair with|satellites))/,
+    'It types a form of a command that the changelog lists as removed.',
+  ],
+  [
+    /^src\/cli\/(?:satellite\.test\.ts: a refused drain|cluster\/verdicts\.test\.ts: the script begins)/,
+    'It calls an internal function whose arguments have changed.',
+  ],
+  [
+    /^src\/cli\/check\/verdicts\.test\.ts: a (?:runtime error is|replayed counterexample|model says which)/,
+    'Its model expects the default of a setting in place of the deployed value, or exit 0 from the replay of a violation.',
+  ],
+  [
+    /^src\/cli\/(?:fmt\.test\.ts: .*layout of earlier releases|check\/verdicts\.test\.ts: the evidence measures operands|resources\/configure\/deleting\.test\.ts: during a rolling upgrade)/,
+    'It is about a release before 0.7.0.',
+  ],
+  [
+    /^src\/cli\/evidence\.test\.ts: .*none by a count of states/,
+    'A mutant that no check reaches is now called that, and no longer equivalent.',
+  ],
+  [
+    /^src\/cli\/resources\/configure\/(?:configure\.test\.ts: a new resource is checked|deleting\.test\.ts: a deletion precedes|holds\.test\.ts: (?:what agents and hooks|a text that was cut off))/,
+    'It makes a change that now needs `--force` or `--allow-delete`.',
+  ],
+  [
+    /^src\/cli\/resources\/configure\/deleting\.test\.ts: a deletion whose stop fails/,
+    'The status now exits with 1 for a blocked resource.',
+  ],
+  [
+    /^src\/cli\/setup\/setup\.test\.ts: only a pair gets/,
+    "A pair's fence device now has a delay by default, so the advice is gone.",
+  ],
+  [/^src\/cli\/test\/project\.test\.ts: a scenario that leaves/, 'A violated invariant now fails a scenario.'],
 ]
