@@ -100,11 +100,11 @@ function onWriteTicket(x: SlowServiceWork, { granted, validFor }: WriteTicket): 
   if (x.asked(1, granted)) {
     state.isRunning = x.wrote(2, true)
     x.emit(Activated$({ kind: 'Activated', role: web, most: 1 }))
-    x.arm(stopped, delay(int(validFor + config.stop, '30:23'), '30:7'))
+    x.arm(stopped, delay(int(validFor + config.stop, '31:23'), '31:7'))
   } else if (x.asked(
     3,
     state.isRunning &&
-      (!has(state.armed, stopped) || x.left('spec/ticket/models/wide.mu:31:52', stopped) > config.stop),
+      (!has(state.armed, stopped) || x.left('spec/ticket/models/wide.mu:32:52', stopped) > config.stop),
   )) {
     x.arm(stopped, config.stop)
   }
@@ -131,10 +131,10 @@ const settingsOfSlowService: Settings<SlowServiceConfig> = {
 }
 
 const sitesOfSlowService: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'isRunning := false', field: 'isRunning' },
-  /* 1 */ { kind: 'if', file, line: 27, column: 8, text: 'granted' },
-  /* 2 */ { kind: 'assign', file, line: 28, column: 7, text: 'isRunning := true', field: 'isRunning' },
-  /* 3 */ { kind: 'if', file, line: 31, column: 15, text: 'isRunning and (not armed(stopped) or left(stopped) > config.stop)' },
+  /* 0 */ { kind: 'assign', file, line: 38, column: 5, text: 'isRunning := false', field: 'isRunning' },
+  /* 1 */ { kind: 'if', file, line: 28, column: 8, text: 'granted' },
+  /* 2 */ { kind: 'assign', file, line: 29, column: 7, text: 'isRunning := true', field: 'isRunning' },
+  /* 3 */ { kind: 'if', file, line: 32, column: 15, text: 'isRunning and (not armed(stopped) or left(stopped) > config.stop)' },
 ]
 
 const rulesOfSlowService: Rules<SlowServiceConfig, SlowServiceState> = {
@@ -159,7 +159,7 @@ export const SlowService: Machine<SlowServiceConfig, SlowServiceState, {
   name: 'SlowService',
   module: 'ticket/models/wide',
   hash: $hashes['ticket/models/wide.SlowService'],
-  imports: '492869ec3276e42b',
+  imports: '1b3229d5a4c51b20',
   config: settingsOfSlowService.fields,
   phases: [],
   state: rulesOfSlowService.state,
@@ -223,7 +223,7 @@ const settingsOfForceRecord: Settings<ForceRecordConfig> = {
 }
 
 const sitesOfForceRecord: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 133, column: 39, text: 'isForced := isForced or wasDue and missing == {}', field: 'isForced' },
+  /* 0 */ { kind: 'assign', file, line: 134, column: 39, text: 'isForced := isForced or wasDue and missing == {}', field: 'isForced' },
 ]
 
 const rulesOfForceRecord: Rules<ForceRecordConfig, ForceRecordState> = {
@@ -245,7 +245,7 @@ export const ForceRecord: Machine<ForceRecordConfig, ForceRecordState, {
   name: 'ForceRecord',
   module: 'ticket/models/wide',
   hash: $hashes['ticket/models/wide.ForceRecord'],
-  imports: '492869ec3276e42b',
+  imports: '1b3229d5a4c51b20',
   config: settingsOfForceRecord.fields,
   phases: [],
   state: rulesOfForceRecord.state,
@@ -320,7 +320,7 @@ export const EarlierRelease: Machine<EarlierReleaseConfig, EarlierReleaseState, 
   name: 'EarlierRelease',
   module: 'ticket/models/wide',
   hash: $hashes['ticket/models/wide.EarlierRelease'],
-  imports: '492869ec3276e42b',
+  imports: '1b3229d5a4c51b20',
   config: settingsOfEarlierRelease.fields,
   phases: [],
   state: rulesOfEarlierRelease.state,

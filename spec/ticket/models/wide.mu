@@ -3,6 +3,7 @@
 use cluster/properties: ActiveOnce, Activated, Deactivated
 use cluster/models/world: web
 use ticket/ticket: Ticket
+use ticket/forwarder: Forwarder
 use ticket/members/registry-members: RegistryMembers
 use ticket/members/messages: AskStatement, MemberStatement, Unlisted
 use ticket/members/signals: ForceMembers, MembersForced
@@ -133,7 +134,7 @@ machine ForceRecord {
   on MembersForced(missing, wasDue) { isForced := isForced or wasDue and missing == {} }
 }
 
-stack MeasuredMember = Ticket, RegistryMembers, MemberHost, FirstGrant, PromptSite, ForceRecord
+stack MeasuredMember = Ticket, Forwarder, RegistryMembers, MemberHost, FirstGrant, PromptSite, ForceRecord
 
 fn needs(): set<StopNeed> = { StopNeed(time: 0s), StopNeed(time: 4s), StopNeed(time: 2s, holds: true) }
 
