@@ -273,11 +273,18 @@ export function unmanagedOn(host: number, cib: Cib): SortedSet<string> {
   )
 }
 
+export function inMaintenanceOn(host: number, cib: Cib): SortedSet<string> {
+  const work = unpackConfiguration(cib)
+  return setOf<string>(
+    work.resources.items.filter(r => r.maintenance || itemAt(work.hosts, host, '138:66').maintenance).map(r => r.name),
+  )
+}
+
 /** The CIB without the marked histories that the scheduler has to probe. */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '139:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '144:29'))
     const hidden = markedAndConfigured(own, cib2)
     if (size(hidden) !== 0) {
       cib2 = alter(cib2, {
@@ -285,10 +292,10 @@ export function withoutCleanedUp(cib: Cib): Cib {
           cib2.nodes,
           n,
           withNodeHistory(
-            itemAt(cib2.nodes, n, '143:9'),
+            itemAt(cib2.nodes, n, '148:9'),
             alter(own, { histories: new List<History>(own.histories.items.filter(h => !has(hidden, instanceOf(h)))) }),
           ),
-          '142:7',
+          '147:7',
         ),
       })
     }

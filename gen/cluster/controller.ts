@@ -67,6 +67,7 @@ import {
   type CleanupRequest,
   afterCleanup,
   covers,
+  inMaintenanceOn,
   inactiveAndManagedAgain,
   instanceOf,
   ownProbesDue,
@@ -373,7 +374,7 @@ import {
   replansAtStep,
 } from '../cluster/planner/replanning.ts'
 import { rivalsIn } from '../cluster/planner/rivals.ts'
-import { plansForAnyAttribute } from '../cluster/previous-release.ts'
+import { knowsAuthority } from '../cluster/previous-release.ts'
 import {
   type StepIndex,
   StepIndexShape,
@@ -601,6 +602,7 @@ const NodesDown$ = maker<NodesDown>('kind', 'nodes')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
+const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const ResetFailCounts$ = maker<Directive>('kind', 'name')
 const DropHistory$ = maker<Directive>('kind', 'name')
 const ApplyCleanup$ = maker<Directive>('kind', 'cleanup', 'names')
@@ -720,8 +722,8 @@ export interface ControllerState {
   readonly knowledge: SortedMap<NodeId, Knowledge>
   /** Replicated. What `cluster/authority` says of this ring. */
   readonly ringVerdict: RingVerdict
-  /** Replicated. Any change of an attribute causes a plan on this ring. */
-  readonly plansAlways: boolean
+  /** Replicated. The ring has a member of the previous release, and decides as that does. */
+  readonly hasEarlierRelease: boolean
   /**
    * Local. The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
    */
@@ -931,7 +933,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     reports: emptyMap<NodeId, MemberStatus>(),
     knowledge: emptyMap<NodeId, Knowledge>(),
     ringVerdict: unchallenged,
-    plansAlways: false,
+    hasEarlierRelease: false,
     quorate: false,
     fresh: true,
     since: 0,
@@ -1010,7 +1012,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     reports: state.reports,
     knowledge: state.knowledge,
     ringVerdict: state.ringVerdict,
-    plansAlways: state.plansAlways,
+    hasEarlierRelease: state.hasEarlierRelease,
     quorate: state.quorate,
     fresh: state.fresh,
     since: state.since,
@@ -1318,7 +1320,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(343, alter(state.replica, { cluster }))
+  state.replica = x.wrote(344, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1329,15 +1331,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(344, emptySet<NodeId>())
+  state.members = x.wrote(345, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(345, installed)
-  state.members = x.wrote(346, all)
+  state.ring = x.wrote(346, installed)
+  state.members = x.wrote(347, all)
 }
 
 /**
@@ -1347,15 +1349,15 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  */
 function onSynchronized(x: ControllerWork, { cluster, changed, verdict, protocol }: Synchronized): void {
   const { state } = x
-  state.plansAlways = x.wrote(347, plansForAnyAttribute(protocol))
-  state.ringVerdict = x.wrote(348, verdict)
+  state.hasEarlierRelease = x.wrote(348, !knowsAuthority(protocol))
+  state.ringVerdict = x.wrote(349, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(349, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(350, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1368,12 +1370,12 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(350, now !== state.quorate)) return x.refuse(350) // the value is unchanged
-  state.quorate = x.wrote(351, now)
-  if (x.asked(352, has(keysOf(state.reports), self))) {
+  if (!x.asked(351, now !== state.quorate)) return x.refuse(351) // the value is unchanged
+  state.quorate = x.wrote(352, now)
+  if (x.asked(353, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
-  if (x.asked(353, !now)) {
+  if (x.asked(354, !now)) {
     reviewActivations(x)
   }
 }
@@ -1383,9 +1385,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    354,
+    355,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:251:18'),
-  )) return x.refuse(354)
+  )) return x.refuse(355)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1393,11 +1395,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(355, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(355)
-  state.unsavedSighting = x.wrote(356, null)
-  if (x.asked(357, state.reportAwaitsSave)) {
+  if (!x.asked(356, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(356)
+  state.unsavedSighting = x.wrote(357, null)
+  if (x.asked(358, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(358, state.quorumAwaitsSave)) {
+  } else if (x.asked(359, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1405,8 +1407,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(359, !established)) {
-    state.seen = x.wrote(360, emptyMap<NodeId, number>())
+  if (x.asked(360, !established)) {
+    state.seen = x.wrote(361, emptyMap<NodeId, number>())
   }
 }
 
@@ -1417,11 +1419,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    361,
+    362,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    362,
+    363,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1429,7 +1431,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(363, true)
+  state.mayBeOutdated = x.wrote(364, true)
 }
 
 /**
@@ -1440,50 +1442,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(364, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(365, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(365, same(theirs2, state.ring))) {
+      if (x.asked(366, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(366, has(keysOf(state.reports), from2))) {
+      if (x.asked(367, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(367, has(keysOf(state.reports), from2))) {
+      if (x.asked(368, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(368, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(369, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(369, same(theirs3, state.ring))) {
+      if (x.asked(370, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(370, same(theirs4, state.ring))) {
-        if (x.asked(371, fencer === self)) {
+      if (x.asked(371, same(theirs4, state.ring))) {
+        if (x.asked(372, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1491,7 +1493,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(372, has(keysOf(state.reports), from2))) {
+      if (x.asked(373, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1519,27 +1521,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(373, done2)) {
+      if (x.asked(374, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(374, holdsUpDeadMan(x, node2))) {
+      if (x.asked(375, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(375, done3)) {
+      if (x.asked(376, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(376, !state.unfencingFailed)) {
+      if (x.asked(377, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1551,7 +1553,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(377, has(keysOf(state.reports), from2))) {
+      if (x.asked(378, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1559,15 +1561,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(378, same(theirs, state.ring))) {
+      if (x.asked(379, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(379, same(theirs2, state.ring))) {
-        if (x.asked(380, fencer === self)) {
+      if (x.asked(380, same(theirs2, state.ring))) {
+        if (x.asked(381, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1575,7 +1577,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(381, has(keysOf(state.reports), from2))) {
+      if (x.asked(382, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1587,14 +1589,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(382, same(theirs3, state.ring))) {
+      if (x.asked(383, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(383, same(theirs4, state.ring))) {
+      if (x.asked(384, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1605,7 +1607,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(384, same(theirs5, state.ring))) {
+      if (x.asked(385, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1632,14 +1634,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(385, probes)
-  state.survived = x.wrote(386, sameBoot)
+  state.inherited = x.wrote(386, probes)
+  state.survived = x.wrote(387, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(387, true)
+  state.resetUnproven = x.wrote(388, true)
   doubtOwnRoles(x)
 }
 
@@ -1657,12 +1659,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    388,
+    389,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(388)
-  state.own = x.wrote(389, afterResult(x, state.own, job, ending))
+  )) return x.refuse(389)
+  state.own = x.wrote(390, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1672,32 +1674,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(390, done2 && action !== 'on')) {
-    state.fenced = x.wrote(391, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(391, done2 && action !== 'on')) {
+    state.fenced = x.wrote(392, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(392, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(393, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(393, has(state.rebooting, node) && has(state.members, node))) return x.refuse(393)
+  if (!x.asked(394, has(state.rebooting, node) && has(state.members, node))) return x.refuse(394)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(394, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(395, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(395, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(396, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1727,7 +1729,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(396, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(397, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1738,14 +1740,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(397, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+      if (x.asked(398, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
         setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:36:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(398, !has(online(x), node3))) {
+      if (x.asked(399, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1757,14 +1759,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(399, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(400, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(400, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(401, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1784,7 +1786,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(401, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(402, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1795,16 +1797,16 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
   const hasChanged = !same(tickets, state.replica.cluster.cib.tickets) || !same(unsure, state.doubtedTickets)
-  state.doubtedTickets = x.wrote(402, unsure)
-  if (x.asked(403, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(403, unsure)
+  if (x.asked(404, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
   forgetLapses(x, without(state.lapsed, keysOf(tickets)))
-  if (x.asked(404, hasChanged)) {
+  if (x.asked(405, hasChanged)) {
     reviewActivations(x)
   }
-  if (x.asked(405, state.phase === 'Acting')) {
+  if (x.asked(406, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1812,18 +1814,18 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(406, !same(written, state.attributes))) return x.refuse(406) // nothing has changed
+  if (!x.asked(407, !same(written, state.attributes))) return x.refuse(407) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(407, written)
+  state.attributes = x.wrote(408, written)
   // the first transition on this ring will use them
-  if (!x.asked(408, state.phase === 'Acting')) return x.refuse(408)
-  if (x.asked(409, !state.plansAlways && !affectsPlan(state.replica.cluster.cib, before2, written))) {
+  if (!x.asked(409, state.phase === 'Acting')) return x.refuse(409)
+  if (x.asked(410, !state.hasEarlierRelease && !affectsPlan(state.replica.cluster.cib, before2, written))) {
     countEvent(x)
     return
   }
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
-    : state.stale && (size(state.restarting) === 0 || state.plansAlways)
+    : state.stale && (size(state.restarting) === 0 || state.hasEarlierRelease)
         ? state.restarting
         : union(
             state.restarting,
@@ -1862,7 +1864,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(410, true)
+  state.held = x.wrote(411, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1873,13 +1875,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(411, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(411)
+  if (!x.asked(412, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(412)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      412,
+      413,
       hostOf(
         valueAt(
           state.steps,
@@ -1892,7 +1894,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(413, true)
+  state.held = x.wrote(414, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1915,12 +1917,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(414, state.held || !same(without2, state.unheard))) return x.refuse(414)
-  if (x.asked(415, !same(without2, state.unheard))) {
+  if (!x.asked(415, state.held || !same(without2, state.unheard))) return x.refuse(415)
+  if (x.asked(416, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(416, false)
-  state.unheard = x.wrote(417, without2)
+  state.held = x.wrote(417, false)
+  state.unheard = x.wrote(418, without2)
   afterEvent(x)
 }
 
@@ -1928,7 +1930,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(418, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(418)
+  if (!x.asked(419, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(419)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:31:5'),
@@ -1941,7 +1943,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(419, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(420, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1954,7 +1956,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(420, id === shutdownBarrierId)) return x.refuse(420) // the answer is for the runtime
+  if (!x.asked(421, id === shutdownBarrierId)) return x.refuse(421) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1962,7 +1964,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(421, state.phase === 'Acting')) {
+  if (x.asked(422, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1971,12 +1973,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(422, state.phase === 'Acting' && self === senior(x))) return x.refuse(422)
+  if (!x.asked(423, state.phase === 'Acting' && self === senior(x))) return x.refuse(423)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    423,
+    424,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1985,15 +1987,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(424, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(425, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    425,
+    426,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(425)
+  )) return x.refuse(426)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2026,21 +2028,21 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(426, sendsTicks(x))) return x.refuse(426) // another member keeps the time
+  if (!x.asked(427, sendsTicks(x))) return x.refuse(427) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(427, state.phase === 'Acting')) return x.refuse(427) // a new ring gets a transition anyway
+  if (!x.asked(428, state.phase === 'Acting')) return x.refuse(428) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/withdrawals.mu */
 function onLeasesLapsed(x: ControllerWork, { tickets }: LeasesLapsed): void {
   const { state } = x
-  state.lapsed = x.wrote(428, union(state.lapsed, tickets))
+  state.lapsed = x.wrote(429, union(state.lapsed, tickets))
   reviewActivations(x)
 }
 
@@ -2053,14 +2055,14 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
   for (const job of jobs.items) {
     const command = RunOperation$({ kind: 'Runs', host: place(x) ?? -1, job })
     if (x.asked(
-      429,
+      430,
       !same(withoutPendingOperation(state.own, job), state.own) ||
         state.phase === 'Acting' && has(state.index.flying, command),
     )) {
       x.emit(RenewRing$({ kind: 'RenewRing' }))
     }
     dropOwnPending(x, job)
-    if (x.asked(430, size(outcomesOf(state.own, job)) === 0)) {
+    if (x.asked(431, size(outcomesOf(state.own, job)) === 0)) {
       execute(x, jobFor(historyOf(state.own, job), taskMonitor, defaultOperationTimeout), null, -1)
     }
   }
@@ -2069,9 +2071,9 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(431, size(instances) !== 0)) return x.refuse(431) // nothing was left active
+  if (!x.asked(432, size(instances) !== 0)) return x.refuse(432) // nothing was left active
   state.roles = x.wrote(
-    432,
+    433,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2079,7 +2081,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(433, state.dissenter !== null)) {
+  if (x.asked(434, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2087,9 +2089,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(434, 'PatientPlan')
+  state.delayedPlan = x.wrote(435, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(435, usesTickets || afterHalt)) {
+  if (x.asked(436, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2098,9 +2100,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(436, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(437, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(437, usesTickets)) {
+  } else if (x.asked(438, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2108,17 +2110,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(438, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(439, null)
+  if (x.asked(439, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(440, null)
   }
-  state.delayedPlan = x.wrote(440, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(441, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(441, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(442, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2136,14 +2138,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(442, 'HungPlan')
+  state.abandonedFor = x.wrote(443, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(443, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(444, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2813,13 +2815,31 @@ function reportSurvival(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/histories.mu */
+/**
+ * In maintenance no monitor would report the failure again, so the resource is probed, as after a cleanup.
+ * (spec/cluster/controller/histories.mu)
+ */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
+  if (x.asked(
+    76,
+    !state.hasEarlierRelease &&
+      has(
+        $attempt<SortedSet<string>>(() => inMaintenanceOn(host, state.replica.cluster.cib)) ?? emptySet<string>(),
+        name2,
+      ),
+  )) {
+    applyCleanup(
+      x,
+      host,
+      CleanupRequest$({ resource: null, node: null, alone: false, refresh: false, task: null, interval: null }),
+      setOf<string>([name2]),
+    )
+  }
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(76, host === place(x))) {
-    state.own = x.wrote(77, withFailuresCleared(state.own, name2))
+  if (x.asked(77, host === place(x))) {
+    state.own = x.wrote(78, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2827,8 +2847,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
 function setFailCount(x: ControllerWork, host: number, entry: FailCountEntry): void {
   const { state } = x
   setHostHistory(x, host, withFailCountSet(hostHistory(x, host), entry))
-  if (x.asked(78, host === place(x))) {
-    state.own = x.wrote(79, withFailCountSet(state.own, entry))
+  if (x.asked(79, host === place(x))) {
+    state.own = x.wrote(80, withFailCountSet(state.own, entry))
   }
   abortTransition(x, 'an operator has set a fail count')
 }
@@ -2838,28 +2858,34 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(80, host === place(x))) {
-    state.own = x.wrote(81, withoutHistory(state.own, name2))
+  if (x.asked(81, host === place(x))) {
+    state.own = x.wrote(82, withoutHistory(state.own, name2))
   }
 }
 
 /** spec/cluster/controller/histories.mu */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
-  const { self, state } = x
+  const { state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(82, has(nodes, self))) {
-    state.own = x.wrote(83, afterCleanup(state.own, cleanup, names))
-  }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
-    const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(84, !same(cleaned, hostHistory(x, h)))) {
+    const before2 = hostHistory(x, h)
+    applyCleanup(x, h, cleanup, names)
+    if (x.asked(83, !same(hostHistory(x, h), before2))) {
       abortTransition(x, 'a resource was cleaned up')
     }
-    setHostHistory(x, h, cleaned)
-    commandSatellite(x, h, ApplyCleanup$({ kind: 'ApplyCleanup', cleanup, names }))
   }
+}
+
+/** spec/cluster/controller/histories.mu */
+function applyCleanup(x: ControllerWork, host: number, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
+  const { state } = x
+  if (x.asked(84, host === place(x))) {
+    state.own = x.wrote(85, afterCleanup(state.own, cleanup, names))
+  }
+  setHostHistory(x, host, afterCleanup(hostHistory(x, host), cleanup, names))
+  commandSatellite(x, host, ApplyCleanup$({ kind: 'ApplyCleanup', cleanup, names }))
 }
 
 /**
@@ -2868,8 +2894,8 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(85, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(86, withStoppedInDoubt(state.own, names))
+  if (!x.asked(86, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(87, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2881,7 +2907,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  state.own = x.wrote(87, withPending(x, state.own, job, route))
+  state.own = x.wrote(88, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2891,8 +2917,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(88, h === place(x))) return // another node cancels it
-  state.own = x.wrote(89, withoutMonitor(state.own, job))
+  if (!x.asked(89, h === place(x))) return // another node cancels it
+  state.own = x.wrote(90, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2901,8 +2927,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(90, h === place(x))) {
-    state.own = x.wrote(91, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(91, h === place(x))) {
+    state.own = x.wrote(92, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2910,8 +2936,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(92, h === place(x))) {
-    state.own = x.wrote(93, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(93, h === place(x))) {
+    state.own = x.wrote(94, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2921,25 +2947,25 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(94, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(95, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function dropOwnPending(x: ControllerWork, job: Job): void {
   const { state } = x
-  state.own = x.wrote(95, withoutPendingOperation(state.own, job))
+  state.own = x.wrote(96, withoutPendingOperation(state.own, job))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(96, asSurvivor(state.own))
+  state.own = x.wrote(97, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(97, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(98, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2950,7 +2976,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(98, has(keysOf(state.reports), from2))) {
+    if (x.asked(99, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2965,21 +2991,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     const isKnownFailure = repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(99, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(100, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
     }
-    if (x.asked(100, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(101, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(101, from2 === self)) {
+      if (x.asked(102, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(102, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(103, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(103, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(104, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
-    if (x.asked(104, size(mine) !== 0)) {
+    if (x.asked(105, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h)))
     }
   }
@@ -2992,13 +3018,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    105,
+    106,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    106,
+    107,
     given(
       place(x),
       it =>
@@ -3015,10 +3041,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(107, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(108, requests)
-  if (x.asked(109, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(110, false)
+  if (!x.asked(108, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(109, requests)
+  if (x.asked(110, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(111, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3032,11 +3058,11 @@ function fenceRivals(x: ControllerWork): void {
   const { state } = x
   const waiting = keepKeys(state.replica.cluster.hosts, without(rivals(x), keysOf(state.fencing)))
   // no fencing of a rival is held up
-  if (!x.asked(111, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
-  if (!x.asked(112, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
+  if (!x.asked(112, size(waiting) !== 0 && (state.stale || size(state.index.fences) !== 0))) return
+  if (!x.asked(113, state.dissenter === null && !state.waits && !lacksPlan(x))) return // no fencing can begin
   // the fallback will fence them
   if (!x.asked(
-    113,
+    114,
     $attempt<Transition>(
       () => $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib),
     ) !== null,
@@ -3046,7 +3072,7 @@ function fenceRivals(x: ControllerWork): void {
   )
   if (transition !== null) {
     const actions = fencingIn(mapValues(canonicalSteps(transition), s => alter(s, { begun: true })))
-    if (!x.asked(114, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
+    if (!x.asked(115, !includes(valuesOf(actions), 'on'))) return // an unfencing comes first
     prepareFencing(x, transition.work)
     requestFencing(
       x,
@@ -3099,13 +3125,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(115, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(116, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(117, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:127:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:130:30')))
-  if (x.asked(117, !alive)) {
+  if (x.asked(118, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3115,12 +3141,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(118, alive || size(over) === 0)) {
+  if (x.asked(119, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(119, node === self)) {
+  if (x.asked(120, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3137,7 +3163,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    120,
+    121,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:155:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3152,7 +3178,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(121, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(122, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3161,7 +3187,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(122, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(123, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3175,41 +3201,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(123, emptySet<NodeId>())
+  state.fenced = x.wrote(124, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(124, true)
+  state.deadManFailed = x.wrote(125, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(125, true)
+  state.unfencingFailed = x.wrote(126, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(126, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(127, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(127, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(128, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(128, emptySet<string>())
+  state.doubted = x.wrote(129, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(129, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(130, union(state.doubted, known.doubted))
   }
 }
 
@@ -3217,16 +3243,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(130, plan.doubted)
-  state.exposed = x.wrote(131, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(132, routesOf(state.steps, work))
+  state.doubted = x.wrote(131, plan.doubted)
+  state.exposed = x.wrote(132, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(133, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(133, size(state.doubted) !== 0)
-  state.routes = x.wrote(134, emptyMap<number, Route>())
+  state.exposed = x.wrote(134, size(state.doubted) !== 0)
+  state.routes = x.wrote(135, emptyMap<number, Route>())
 }
 
 /**
@@ -3260,17 +3286,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(135, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(136, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    136,
+    137,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(137, !state.stale)) {
-    state.doubted = x.wrote(138, without(state.doubted, names))
+  if (x.asked(138, !state.stale)) {
+    state.doubted = x.wrote(139, without(state.doubted, names))
   }
 }
 
@@ -3280,9 +3306,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(139, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(140, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    140,
+    141,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3296,14 +3322,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      141,
+      142,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(142, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(143, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(143, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(144, put(state.vacant, ticket, result))
     }
-    if (x.asked(144, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(145, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3313,7 +3339,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    145,
+    146,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3321,7 +3347,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(146, node === self)) {
+  if (x.asked(147, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3329,7 +3355,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(147, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(148, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3355,10 +3381,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(148, !state.quorate)) {
+  if (x.asked(149, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(149, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(150, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3402,7 +3428,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      150,
+      151,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:146:58').name),
     )) {
@@ -3422,7 +3448,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:148:9',
         ),
       })
-    } else if (x.asked(151, has(keysOf(state.reports), n))) {
+    } else if (x.asked(152, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3437,7 +3463,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(152, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(153, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3464,13 +3490,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(153, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(154, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    154,
+    155,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(155, true)
+  state.held = x.wrote(156, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3495,11 +3521,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(156, size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(157, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    157,
+    158,
     has(union(rivals(x), rivalsIn(cluster)), node) &&
       !isClean(
         itemAt(
@@ -3520,10 +3546,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(158, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(159, true)
+  if (!x.asked(159, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(160, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(160, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
+  if (x.asked(161, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3531,7 +3557,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(161, has(state.remotes, host))) {
+  if (x.asked(162, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:72:54'),
@@ -3548,13 +3574,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(162, node === self)) {
+    if (x.asked(163, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(163, node === self)) return // another node shuts down
+    if (!x.asked(164, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:42:9'))
   }
 }
@@ -3565,8 +3591,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(164, state.exposed)) {
-    if (!x.asked(165, h === place(x))) return // another node leaves
+  if (x.asked(165, state.exposed)) {
+    if (!x.asked(166, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3577,8 +3603,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:73:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(166, h === place(x))) return // another node leaves
-  state.released = x.wrote(167, true)
+  if (!x.asked(167, h === place(x))) return // another node leaves
+  state.released = x.wrote(168, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3592,8 +3618,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
-  state.time = x.wrote(168, adopted.time)
-  state.locks = x.wrote(169, adopted.locks)
+  state.time = x.wrote(169, adopted.time)
+  state.locks = x.wrote(170, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3602,15 +3628,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(170, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(171, calendarOf(cib) !== null)
+  if (!x.asked(171, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(172, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(172, self === senior(x))) {
+  if (x.asked(173, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3622,11 +3648,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(173, now)
-  state.awaitingTime = x.wrote(174, false)
-  state.locks = x.wrote(175, datedAt(state.locks, now.utc))
+  state.time = x.wrote(174, now)
+  state.awaitingTime = x.wrote(175, false)
+  state.locks = x.wrote(176, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(176, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(177, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3635,7 +3661,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    177,
+    178,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3649,30 +3675,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(178, plan.locks)
-  if (x.asked(179, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(179, plan.locks)
+  if (x.asked(180, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(180, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(181, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(181, null)
+  state.nextExpiry = x.wrote(182, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(182, keepsTime(x, node))) {
+  if (x.asked(183, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  if (!x.asked(183, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  if (!x.asked(184, failed(job, ending) && ending.at < now)) return // the result has kept its date
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    184,
+    185,
     put(
       state.postdated,
       node,
@@ -3697,10 +3723,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(185, corrected < date)) {
+      if (x.asked(186, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          186,
+          187,
           put(
             state.postdated,
             node,
@@ -3719,23 +3745,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(187, has(state.locks, name2))) {
-    state.locks = x.wrote(188, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(188, has(state.locks, name2))) {
+    state.locks = x.wrote(189, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(189, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(190, dropKeys(state.locks, names))
+  if (!x.asked(190, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(191, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(191, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(192, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3754,11 +3780,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(192, true)
+      state.partial = x.wrote(193, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        193,
+        194,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3779,10 +3805,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(194, false)
+  state.partial = x.wrote(195, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(195, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(196, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3793,7 +3819,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    196,
+    197,
     pauseOn(
       itemAt(
         state.replica.cluster.cib.nodes,
@@ -3805,7 +3831,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
       0,
   )) return
   state.pausedPromotions = x.wrote(
-    197,
+    198,
     put(
       state.pausedPromotions,
       name2,
@@ -3817,7 +3843,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(198, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(199, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3845,7 +3871,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(199, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(200, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3859,7 +3885,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(200, rememberOperation(state.memory, state.replica.cluster, job, target))
+  state.memory = x.wrote(201, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3867,7 +3893,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(201, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(202, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3901,7 +3927,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(202, append(state.refusals, action))
+  state.refusals = x.wrote(203, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3914,23 +3940,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    203,
+    204,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(204, List.of<RefusedAction>())
+  state.refusals = x.wrote(205, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(205, now)
+  state.memory = x.wrote(206, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    206,
+    207,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3944,20 +3970,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(207, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(208, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(208, nodes)
+  state.neverQuorate = x.wrote(209, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(209, true)
-  state.neverQuorate = x.wrote(210, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(210, true)
+  state.neverQuorate = x.wrote(211, emptySet<NodeId>())
 }
 
 /**
@@ -3967,7 +3993,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(211, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(212, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
@@ -3979,7 +4005,7 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** spec/cluster/controller/withdrawals.mu */
 function forgetLapses(x: ControllerWork, tickets: SortedSet<string>): void {
   const { state } = x
-  state.lapsed = x.wrote(212, without(state.lapsed, tickets))
+  state.lapsed = x.wrote(213, without(state.lapsed, tickets))
 }
 
 /**
@@ -3993,7 +4019,7 @@ function withholds(x: ControllerWork, h: number, job: Job): boolean {
     isWithdrawable(job.task) &&
     (h === place(x) || has(state.remotes, h)) &&
     hasLostRight(x, job)
-  if (x.asked(213, isWithheld)) {
+  if (x.asked(214, isWithheld)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
   return isWithheld
@@ -4003,12 +4029,12 @@ function withholds(x: ControllerWork, h: number, job: Job): boolean {
 function reviewActivations(x: ControllerWork): void {
   const { state } = x
   const instances = pendingWithoutRight(x, state.own)
-  if (x.asked(214, size(instances) !== 0)) {
+  if (x.asked(215, size(instances) !== 0)) {
     x.emit(WithdrawActivations$({ kind: 'WithdrawActivations', instances }))
   }
-  if (!x.asked(215, state.phase === 'Acting')) return // the sessions of the satellites have ended
+  if (!x.asked(216, state.phase === 'Acting')) return // the sessions of the satellites have ended
   if (x.asked(
-    216,
+    217,
     keysOf(state.remotes).items.some(
       h => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/withdrawals.mu:72:44')) &&
         size(pendingWithoutRight(x, hostHistory(x, h))) !== 0
@@ -4021,15 +4047,15 @@ function reviewActivations(x: ControllerWork): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(217, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(218, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    218,
+    219,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(219, target !== node)) {
-    state.roles = x.wrote(220, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(220, target !== node)) {
+    state.roles = x.wrote(221, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -4039,14 +4065,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    221,
+    222,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    222,
+    223,
     setRecord(
       state.roles,
       node,
@@ -4065,10 +4091,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(223, history.class !== 'stonith')) {
+      if (x.asked(224, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          224,
+          225,
           setRecord(
             state.roles,
             n,
@@ -4089,19 +4115,19 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(225, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(226, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(226, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(227, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(227, true)
+  state.mayHaveForgotten = x.wrote(228, true)
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -4129,13 +4155,13 @@ function mergeRoles(x: ControllerWork): void {
       ),
     ),
   )
-  state.roles = x.wrote(228, keepPairs(merged, (n3, records) => size(records) !== 0))
+  state.roles = x.wrote(229, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    229,
+    230,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(230, false)
+    state.mayHaveForgotten = x.wrote(231, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -4143,14 +4169,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  if (!x.asked(231, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
+  if (!x.asked(232, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(232, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(233, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(233, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(234, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4170,8 +4196,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(234, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  state.deletions = x.wrote(235, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(235, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(236, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4182,15 +4208,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(236, !state.deletions.items.some(one => has(one.operations, job.name)))) return
-  state.deletions = x.wrote(237, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(237, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(238, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(238, size(known) !== 0)) {
-    state.deletions = x.wrote(239, union(state.deletions, known))
+  if (x.asked(239, size(known) !== 0)) {
+    state.deletions = x.wrote(240, union(state.deletions, known))
   }
 }
 
@@ -4200,17 +4226,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(240, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(241, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(241, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(242, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    242,
+    243,
     !keepKeys(state.replica.cluster.hosts, state.members).values.some(
       h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
     ),
@@ -4219,7 +4245,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(243, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(244, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4229,12 +4255,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(244, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
+  if (!x.asked(245, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(245, isFallback)) {
+  if (x.asked(246, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4243,7 +4269,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    246,
+    247,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4256,10 +4282,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(247, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(248, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(248, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(249, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      249,
+      250,
       put(
         state.expectedDigests,
         from2,
@@ -4267,7 +4293,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(250, from2)
+    state.dissenter = x.wrote(251, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -4277,11 +4303,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { self, state } = x
-  if (x.asked(251, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(252, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(252, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(253, true)
+  if (x.asked(253, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(254, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4293,11 +4319,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(254, has(state.unableToPlan, self))) {
+    if (x.asked(255, has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(255, false)
-    if (x.asked(256, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(256, false)
+    if (x.asked(257, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4307,30 +4333,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(257, true)
+  state.planFailed = x.wrote(258, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(258, isFallback)
+  state.followsFallback = x.wrote(259, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(259, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(260, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    260,
+    261,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(261, state.phase === 'Acting')) {
+  if (x.asked(262, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4343,7 +4369,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(262, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(263, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4359,14 +4385,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(263, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(264, 'UrgentPlan')
-  state.abandonedFor = x.wrote(265, reason)
-  if (x.asked(266, !has(state.armed, urgency))) {
+  if (!x.asked(264, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(265, 'UrgentPlan')
+  state.abandonedFor = x.wrote(266, reason)
+  if (x.asked(267, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
-  if (x.asked(267, !has(state.armed, ticketWait))) {
+  if (x.asked(268, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4374,7 +4400,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(268, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(269, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4385,10 +4411,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(269, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(270, 'HungPlan')
+  if (x.asked(270, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(271, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(271, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(272, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4403,10 +4429,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    272,
+    273,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(273, 'LostTicket')
+  state.abandonedFor = x.wrote(274, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4414,7 +4440,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    274,
+    275,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4427,10 +4453,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(275, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(276, null)
+  if (x.asked(276, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(277, null)
   }
-  if (x.asked(277, state.planFailed)) {
+  if (x.asked(278, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4444,29 +4470,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(278, true)
-  state.onlyNotified = x.wrote(279, false)
-  state.restarting = x.wrote(280, emptySet<number>())
+  state.stale = x.wrote(279, true)
+  state.onlyNotified = x.wrote(280, false)
+  state.restarting = x.wrote(281, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(281, completing)
+  state.restarting = x.wrote(282, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(282, union(state.lasting, ids))
+  state.lasting = x.wrote(283, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(283, now)
-  state.index = x.wrote(284, indexOf(state.steps))
+  state.steps = x.wrote(284, now)
+  state.index = x.wrote(285, indexOf(state.steps))
 }
 
 /**
@@ -4478,7 +4504,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    285,
+    286,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4487,10 +4513,10 @@ function afterEvent(x: ControllerWork): void {
   resumePlans(x)
   fenceRivals(x)
   reviewStanding(x)
-  if (x.asked(286, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(287, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(287, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(288, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4512,34 +4538,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(288, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(289, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(289, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(290, state.stale)) {
+  if (!x.asked(290, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(291, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(291, !state.held)) return // satellites have yet to report
-  if (!x.asked(292, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(293, state.stale && !underWay(x))) {
+  if (!x.asked(292, !state.held)) return // satellites have yet to report
+  if (!x.asked(293, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(294, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(294, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(295, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(295, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(296, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:119:5')
     computeTransition(x)
   }
-  if (x.asked(296, state.stale)) {
-    state.due = x.wrote(297, emptySet<number>())
-    state.backlog = x.wrote(298, emptyMap<number, List<number>>())
+  if (x.asked(297, state.stale)) {
+    state.due = x.wrote(298, emptySet<number>())
+    state.backlog = x.wrote(299, emptyMap<number, List<number>>())
   }
-  if (!x.asked(299, !state.stale)) return // actions are in flight
+  if (!x.asked(300, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(300, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(301, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:127:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4547,9 +4573,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(301, size(actions) > 1)) {
+  if (x.asked(302, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(302, size(absent) >= size(state.members))) {
+    if (x.asked(303, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4581,9 +4607,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(303, emptySet<number>())
+  state.due = x.wrote(304, emptySet<number>())
   if (x.asked(
-    304,
+    305,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4601,8 +4627,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(305, isFull(x, h))) {
-        state.backlog = x.wrote(306, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(306, isFull(x, h))) {
+        state.backlog = x.wrote(307, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4618,10 +4644,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:174:54'))
-  for (let turn = 0; x.asked(307, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(308, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:174:5')
     if (x.asked(
-      308,
+      309,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:10')) &&
         !valueAt(
           state.steps,
@@ -4634,7 +4660,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    309,
+    310,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4646,21 +4672,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      310,
+      311,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(311, false)
+      state.onlyNotified = x.wrote(312, false)
     }
-    state.due = x.wrote(312, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(313, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      313,
+      314,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:189:39')),
     )
-    state.steps = x.wrote(314, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(315, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4669,7 +4695,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(315, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(316, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:203:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4704,12 +4730,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(316, planned === null)) {
+  if (x.asked(317, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(317, planned !== null)) return // a member cannot plan
+  if (!x.asked(318, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(318, planned.begins)) {
+    if (x.asked(319, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4729,14 +4755,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(319, emptySet<number>())
-  state.stale = x.wrote(320, false)
-  state.restarting = x.wrote(321, emptySet<number>())
+  state.lasting = x.wrote(320, emptySet<number>())
+  state.stale = x.wrote(321, false)
+  state.restarting = x.wrote(322, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(322, planned)
-  state.index = x.wrote(323, indexOf(state.steps))
-  state.due = x.wrote(324, keysOf(state.steps))
-  state.backlog = x.wrote(325, emptyMap<number, List<number>>())
+  state.steps = x.wrote(323, planned)
+  state.index = x.wrote(324, indexOf(state.steps))
+  state.due = x.wrote(325, keysOf(state.steps))
+  state.backlog = x.wrote(326, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4745,14 +4771,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(326, unabortable(state.steps, work))
+  state.lasting = x.wrote(327, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(327, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(328, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(328, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(329, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4771,26 +4797,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(329, admitted)) return // the gate has refused it
+  if (!x.asked(330, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:295:45').action
-  if (x.asked(330, job.task === taskStart)) {
+  if (x.asked(331, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(331, route !== null)) {
+  if (x.asked(332, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
   const isWithheld = withholds(x, h, job)
-  if (!x.asked(332, !isWithheld)) return // the ring has yet to learn that the right to it has ended
-  if (x.asked(333, has(state.remotes, h))) {
+  if (!x.asked(333, !isWithheld)) return // the ring has yet to learn that the right to it has ended
+  if (x.asked(334, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(334, h === place(x))) {
+  if (x.asked(335, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4811,19 +4837,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:314:59'))
         : false,
   )
-  if (x.asked(335, hostOf(step) === null || unreachable)) {
+  if (x.asked(336, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(336, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(337, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      337,
+      338,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:321:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(338, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(339, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4843,9 +4869,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(339, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(340, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(340, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(341, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4866,12 +4892,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(341, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(342, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(342, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(343, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -5495,374 +5521,375 @@ const sites: readonly Site[] = [
   /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 54, column: 5, text: 'survived := false', field: 'survived' },
   /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 55, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
   /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 57, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 61, column: 8, text: 'Some(host) == place()' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 61, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 68, column: 8, text: 'self in nodes' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 68, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 85 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 38, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 114, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
-  /* 120 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 106, column: 8, text: 'not quorate' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 152, column: 17, text: 'n in keys(reports)' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 157, column: 8, text: 'given.hosts != before.hosts' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 68, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 75, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 76, column: 5, text: 'released := true', field: 'released' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 189 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 191 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
-  /* 217 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 244 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 12, text: 'self in unableToPlan' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 41, column: 12, text: 'unableToPlan == {}' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'phase == Acting' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
-  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 272 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
-  /* 291 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 295 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 299 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 305 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 307 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 315 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
-  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
-  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'Some(h) == place()' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 342 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'members := {}', field: 'members' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'members := all', field: 'members' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'plansAlways := plansForAnyAttribute(protocol)', field: 'plansAlways' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 349 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 350 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 8, text: 'self in keys(reports)' },
-  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'not now' },
-  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 364 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
-  /* 365 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
-  /* 366 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
-  /* 367 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
-  /* 368 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
-  /* 369 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 370 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
-  /* 371 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
-  /* 372 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
-  /* 373 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
-  /* 374 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 375 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
-  /* 376 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
-  /* 377 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
-  /* 378 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 379 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
-  /* 380 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
-  /* 381 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
-  /* 382 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
-  /* 383 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
-  /* 384 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 388 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 390 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 393 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 396 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 397 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 398 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node not in online()' },
-  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 42, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 48, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 67, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'hasChanged' },
-  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not plansAlways and not affectsPlan(replica.cluster.cib, before, written)' },
-  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
-  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
-  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
-  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 439 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'not hasEarlierRelease and name in attempt(inMaintenanceOn(host, replica.cluster.cib)) ?? {}' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 59, column: 8, text: 'Some(host) == place()' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 59, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 8, text: 'Some(host) == place()' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 65, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 75, column: 10, text: 'hostHistory(h) != before' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 79, column: 8, text: 'Some(host) == place()' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 79, column: 32, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 86, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 87, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 95, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 103, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 104, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 110, column: 8, text: 'Some(h) == place()' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 110, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 114, column: 8, text: 'Some(h) == place()' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 114, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 118, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 119, column: 38, text: 'own := withoutPendingOperation(own, job)', field: 'own' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 120, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 121, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 108 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
+  /* 121 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 106, column: 8, text: 'not quorate' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 152, column: 17, text: 'n in keys(reports)' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 157, column: 8, text: 'given.hosts != before.hosts' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 68, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 75, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 76, column: 5, text: 'released := true', field: 'released' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
+  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 243 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 12, text: 'self in unableToPlan' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 41, column: 12, text: 'unableToPlan == {}' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'phase == Acting' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 275 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
+  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 306 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 308 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 316 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
+  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'Some(h) == place()' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 340 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 341 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 342 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 343 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'members := {}', field: 'members' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'members := all', field: 'members' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'hasEarlierRelease := not knowsAuthority(protocol)', field: 'hasEarlierRelease' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 351 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 8, text: 'self in keys(reports)' },
+  /* 354 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'not now' },
+  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 365 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
+  /* 366 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
+  /* 367 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
+  /* 368 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
+  /* 369 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
+  /* 370 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 371 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
+  /* 372 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
+  /* 373 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
+  /* 374 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
+  /* 375 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 376 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
+  /* 377 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
+  /* 378 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
+  /* 379 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 380 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
+  /* 381 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
+  /* 382 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
+  /* 383 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
+  /* 384 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
+  /* 385 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 389 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 397 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 398 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node not in online()' },
+  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 42, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 48, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 67, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'hasChanged' },
+  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not hasEarlierRelease and not affectsPlan(replica.cluster.cib, before, written)' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
+  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
+  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
+  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 433 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 435 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 441 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 442 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 443 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5875,7 +5902,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
     { name: 'knowledge', shape: { kind: 'map', key: { kind: 'node' }, of: KnowledgeShape }, durable: false },
     { name: 'ringVerdict', shape: RingVerdictShape, durable: false },
-    { name: 'plansAlways', shape: { kind: 'bool' }, durable: false },
+    { name: 'hasEarlierRelease', shape: { kind: 'bool' }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },

@@ -40,10 +40,3 @@ export function fencedRivals(protocol: number, candidates: SortedMap<NodeId, Com
 export function undoesUsedChange(protocol: number, restarted: CommitState, holder: CommitState): boolean {
   return !knowsAuthority(protocol) && !same(restarted.revision, holder.committed)
 }
-
-/**
- * Whether a change of an attribute aborts the transition although no rule reads it (see `cluster/planner/attribute-reads`).
- */
-export function plansForAnyAttribute(protocol: number): boolean {
-  return !knowsAuthority(protocol)
-}

@@ -133,6 +133,11 @@ fn unmanagedOn(host: int, cib: Cib): set<text> {
   return { r.name for r in work.resources where not r.managed or work.nodes[host].maintenance }
 }
 
+fn inMaintenanceOn(host: int, cib: Cib): set<text> {
+  let work = unpackConfiguration(cib)
+  return { r.name for r in work.resources where r.maintenance or work.nodes[host].maintenance }
+}
+
 /// The CIB without the marked histories that the scheduler has to probe.
 fn withoutCleanedUp(inout cib: Cib) {
   for n in indices(cib.nodes) {

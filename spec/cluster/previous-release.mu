@@ -22,6 +22,3 @@ fn fencedRivals(protocol: int, candidates: map<Node, CommitState>): set<Node> {
 /// Whether a restarted member undoes an unconfirmed change although a later ring has used it: it does if it has another such change.
 fn undoesUsedChange(protocol: int, restarted: CommitState, holder: CommitState): bool =
   not knowsAuthority(protocol) and restarted.revision != holder.committed
-
-/// Whether a change of an attribute aborts the transition although no rule reads it (see `cluster/planner/attribute-reads`).
-fn plansForAnyAttribute(protocol: int): bool = not knowsAuthority(protocol)

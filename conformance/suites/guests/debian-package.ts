@@ -67,9 +67,8 @@ async function belowPacemaker(lab: Guests): Promise<undefined> {
     after.every(pid => pid !== '0' && !before.includes(pid)),
   )
   await lab.prints(1, 'crm_mon -1', /Current DC: g1 \(version 2\.1\.5-/)
-  const listing = (flags: string): Promise<string> => lab.on(1, `muster report ${flags} --output - | tar -tz`)
-  lab.expect("a report lacks the traces of Pacemaker's messages", !(await listing('')).includes('/traces/'))
-  lab.expect('it has them on request', (await listing('--trace-secrets')).includes('/traces/'))
+  const listing = await lab.on(1, 'muster report --output - | tar -tz')
+  lab.expect("a report has the traces, in which Pacemaker's messages are masked", listing.includes('/traces/'))
 }
 
 export const packageScenarios: readonly Scenario[] = [

@@ -4,7 +4,7 @@
 use policy/cib: FailCountEntry
 use policy/values: boolValue
 use cluster/agent-order: interruptsMonitors
-use cluster/cleanup: CleanupRequest, afterCleanup, resourcesOf, withStoppedInDoubt
+use cluster/cleanup: CleanupRequest, afterCleanup, inMaintenanceOn, resourcesOf, withStoppedInDoubt
 use cluster/messages: Announce, CancelRecurring, Execute, Finished, booleanValue
 use cluster/migration: Route, withMigrationRoute
 use cluster/outcomes: AgentResult, Job, NodeHistory, emptyHistory, isNewFailure, mustRecord, sameResource,
@@ -45,7 +45,11 @@ part of Controller {
     None => withPendingOperation(before, job)
   }
 
+  /// In maintenance no monitor would report the failure again, so the resource is probed, as after a cleanup.
   routine clearFailCount(host: int, name: text) {
+    if not hasEarlierRelease and name in attempt(inMaintenanceOn(host, replica.cluster.cib)) ?? {} {
+      applyCleanup(host, CleanupRequest(refresh: false), Some({ name }))
+    }
     setHostHistory(host, withFailuresCleared(hostHistory(host), name))
     commandSatellite(host, ResetFailCounts(name))
     if Some(host) == place() { own := withFailuresCleared(own, name) }
@@ -65,13 +69,16 @@ part of Controller {
     let names = resourcesOf(cleanup, replica.cluster.cib)
     let nodes = { n for n in online() where cleanup.node ?? n == n }
     unlockRefreshed(cleanup, names)
-    if self in nodes { own := afterCleanup(own, cleanup, names) }
     for _, h in replica.cluster.hosts & nodes {
-      let cleaned = afterCleanup(hostHistory(h), cleanup, names)
-      if cleaned != hostHistory(h) { abortTransition("a resource was cleaned up") }
-      setHostHistory(h, cleaned)
-      commandSatellite(h, ApplyCleanup(cleanup, names: names))
+      let before = hostHistory(h)
+      applyCleanup(h, cleanup, names)
+      if hostHistory(h) != before { abortTransition("a resource was cleaned up") }
     }
+  }
+  routine applyCleanup(host: int, cleanup: CleanupRequest, names: set<text>?) {
+    if Some(host) == place() { own := afterCleanup(own, cleanup, names) }
+    setHostHistory(host, afterCleanup(hostHistory(host), cleanup, names))
+    commandSatellite(host, ApplyCleanup(cleanup, names: names))
   }
 
   /// Has the scheduler probe these resources on the members where they count as stopped, before it starts them.

@@ -220,7 +220,7 @@ mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
 
 /// A cleanup erases the history at once, including the evidence that the resource must be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
-  change `afterCleanup(hostHistory(h), cleanup, names)` to `withoutHistory(hostHistory(h), "web")`
+  change `afterCleanup(hostHistory(host), cleanup, names)` to `withoutHistory(hostHistory(host), "web")`
   caught by takesEffect
 }
 

@@ -199,3 +199,10 @@ test('the dry run of a cleanup knows that a promotion score counts only after th
   expect(property).toBeUndefined()
   expect(log).toMatch(/cleanup node db on a2.*the dry run predicts: nothing/s)
 })
+
+test('a dead resource is probed when its failure expires in maintenance, so that it does not look well', async () => {
+  const trial = { ...keptTrial('expired-in-maintenance', spec), predict }
+  expect((await play(trial)).property).toBeUndefined()
+  const forgetful = await mutant('Controller', 'applyCleanup(host, CleanupRequest(refresh: false), Some({ name }))', '')
+  expect((await play({ ...trial, spec: forgetful })).property).toBe('honestStatus')
+})
