@@ -3,7 +3,7 @@
 /** The hash of each machine and monitor, by module and name. */
 export const $hashes = {
   'cluster/attributes.Attributes': 'ab7c6bb42349844dc37f83d235bf3ea8cba91dee3787d089736238c926d7fa57',
-  'cluster/controller.Controller': '45680d4fb6fba266b3482250e91f7346e8f34581df1b169ce323f28ecf9198e9',
+  'cluster/controller.Controller': 'f3f52ac174f18fcc25e843a3d861e6cfb709cb760faff2e7ad0fa6349df4d2c8',
   'cluster/disruptions.NoNeedlessDisruption': '3c9bada5af0e06d616b645ea60cd2d13d654133516589f6ea28290e3c18c6705',
   'cluster/dry-runs.DryRunHolds': '64b84ce520973ca560544fd315a26aae50484052c90864b0a291b00eb02d716f',
   'cluster/executor.Executor': '46c60dc523cb7248d8db0a9c7d7f72c95435b0ea90ffa3409f06bc2253dc0ed4',
@@ -19,6 +19,7 @@ export const $hashes = {
   'cluster/models/attributes.AttributeCalls': 'e560554980b81523bb29015df3f3dcbb60957c846ad6141702d809ad85fe5264',
   'cluster/models/authority.HeirsRecord': '61ff58bf5ea041373b11c3ae74b58c114303eb85a5f71395b2907a9880a79ccc',
   'cluster/models/authority.Overrider': 'be38f8d97fc62c258497bb974705e63a9a49c34c8d91f39e6ed9f249428ec841',
+  'cluster/models/combined-faults.StartupWait': 'b954bfca77c47408ad2d4a98820ba253b3bafb253e5e0d6f47c46c9c58aa7e0f',
   'cluster/models/contracts/disk.AnyDisk': '4c52b702afd0c4cbce15044356489df88d3a5eb743c467b485711d2ae6e25948',
   'cluster/models/deletions.Services': 'c20e392ccafc953ecf1a03e9a0c24385e89590658c85721481415f7a9db99bcb',
   'cluster/models/deletions.Renamer': 'b2f2b992ab870394e517670a0a29d4b460c348fb4debdb75f5cbfcdd7627badc',

@@ -21,6 +21,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   AttributeCalls: () => import('./cluster/models/attributes.ts').then(one => one.AttributeCalls),
   HeirsRecord: () => import('./cluster/models/authority.ts').then(one => one.HeirsRecord),
   Overrider: () => import('./cluster/models/authority.ts').then(one => one.Overrider),
+  StartupWait: () => import('./cluster/models/combined-faults.ts').then(one => one.StartupWait),
   AnyDisk: () => import('./cluster/models/contracts/disk.ts').then(one => one.AnyDisk),
   Services: () => import('./cluster/models/deletions.ts').then(one => one.Services),
   Renamer: () => import('./cluster/models/deletions.ts').then(one => one.Renamer),

@@ -729,7 +729,7 @@ export interface ControllerState {
    */
   readonly quorate: boolean
   /**
-   * Local. This daemon has not yet been part of a cluster that has finished its startup wait for absent nodes (see `joining`).
+   * Local. This daemon has not yet been in a partition that may act, and whose startup wait for absent nodes is over (see `joining`).
    */
   readonly fresh: boolean
   /** Local. The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation. */
@@ -1386,7 +1386,7 @@ function onStartupTimeout(x: ControllerWork): void {
   // only the member with the lowest id sends this
   if (!x.asked(
     355,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:251:18'),
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
   )) return x.refuse(355)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
@@ -1848,11 +1848,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:78:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:77:13')
   setHostState(
     x,
     h,
-    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:79:30'), theirs),
+    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:78:30'), theirs),
   )
   reconcileRoles(x, setOf<NodeId>([node]))
   finish(
@@ -1876,17 +1876,17 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
   if (!x.asked(412, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(412)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:91:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
-  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
+  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:94:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
       413,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:97:23'),
-          'spec/cluster/controller/satellites.mu:97:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:96:23'),
+          'spec/cluster/controller/satellites.mu:96:17',
         ),
       ) ===
         h,
@@ -2317,19 +2317,19 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:103:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:104:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:108:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:106:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:106:59'))),
         ),
       ] as const
     ),
@@ -2381,7 +2381,7 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:148:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:48'), { quorate: now }),
     ),
   )
 }
@@ -2394,10 +2394,10 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:150:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:151:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:150:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:151:38').own,
           job,
           ending,
         ),
@@ -2414,12 +2414,12 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2434,10 +2434,10 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:154:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:154:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:155:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:155:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:154:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:155:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2458,9 +2458,9 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:158:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:159:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:158:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:159:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2478,7 +2478,7 @@ function noteProbed(x: ControllerWork, h: number, job: Job): void {
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:164:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:165:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2502,9 +2502,9 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:172:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:172:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:51').own),
             true,
           ),
         }),
@@ -2514,15 +2514,15 @@ function admitSurvivors(x: ControllerWork): void {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:177:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:178:18').unprobed.items) {
       state.reports = x.wrote(
         35,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:178:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:179:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:178:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:179:48').own,
               job,
             ),
           }),
@@ -2537,7 +2537,7 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:182:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2560,17 +2560,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(40, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:202:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:202:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:203:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:203:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:203:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:204:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:203:9',
+          'spec/cluster/controller/status-exchange.mu:204:9',
         ),
       })
     } else {
@@ -2579,18 +2579,18 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:205:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:206:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:205:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:206:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:205:9',
+          'spec/cluster/controller/status-exchange.mu:206:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:208:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:209:78'))
     ).map(([n2, h2]) => n2),
   )
   if (x.asked(41, size(down) !== 0)) {
@@ -2603,14 +2603,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:212:16',
+      'spec/cluster/controller/status-exchange.mu:213:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:214:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:215:51'),
     ),
   })
   beginReplica(x, cib)
@@ -2622,15 +2622,13 @@ function buildStatus(x: ControllerWork): void {
   )
   if (x.asked(43, state.waits)) {
     x.arm(startupTimeout, config.joining)
-  } else {
-    state.fresh = x.wrote(44, false)
   }
   adoptCarryover(x)
   state.reports = x.wrote(
-    45,
+    44,
     mapValues(state.reports, (r4, n4) => withoutConsumedFields(r4, has(keysOf(state.replica.cluster.hosts), n4))),
   )
-  state.knowledge = x.wrote(46, emptyMap<NodeId, Knowledge>())
+  state.knowledge = x.wrote(45, emptyMap<NodeId, Knowledge>())
   updateQuorum(x)
   afterEvent(x)
 }
@@ -2641,9 +2639,10 @@ function buildStatus(x: ControllerWork): void {
  */
 function updateQuorum(x: ControllerWork): void {
   setQuorum(x, quorum(x))
-  if (x.asked(47, quorum(x))) {
+  if (x.asked(46, quorum(x))) {
     noteQuorum(x)
   }
+  noteRunning(x)
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
@@ -2654,8 +2653,19 @@ function updateQuorum(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function endStartup(x: ControllerWork): void {
   const { state } = x
-  state.waits = x.wrote(48, false)
-  state.fresh = x.wrote(49, false)
+  state.waits = x.wrote(47, false)
+  noteRunning(x)
+}
+
+/**
+ * A partition that cannot fence does not use up the wait. Otherwise one early node would have the first quorum fence the others.
+ * (spec/cluster/controller/status-exchange.mu)
+ */
+function noteRunning(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(48, state.fresh && !state.waits && actsAsQuorate(x))) {
+    state.fresh = x.wrote(49, false)
+  }
 }
 
 /** spec/cluster/controller/sightings.mu */
@@ -3502,13 +3512,13 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
     satellites,
     unclean: setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:43:58'))
+        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:42:58'))
       ).map(([h2, n2]) => n2),
     ),
-    acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
+    acting: actsAsQuorate(x),
     wait: int(
       Math.max(0, durationValue(settings(x), 'satellite-grace', 20000)) * 1,
-      'spec/cluster/controller/satellites.mu:45:13',
+      'spec/cluster/controller/satellites.mu:44:13',
     ),
     redefined,
   }))
@@ -3530,8 +3540,8 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
       !isClean(
         itemAt(
           cluster.cib.nodes,
-          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:81'),
-          'spec/cluster/controller/satellites.mu:61:63',
+          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:60:81'),
+          'spec/cluster/controller/satellites.mu:60:63',
         ),
       ),
   )) return
@@ -3539,7 +3549,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     without(
       setOf<NodeId>(
         pairs(state.remotes).filter(
-          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:63:61'))
+          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:62:61'))
         ).map(([h, n]) => n),
       ),
       online(x),
@@ -3549,7 +3559,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   if (!x.asked(159, size(missing) !== 0)) return // no satellite waits for its fencing
   state.held = x.wrote(160, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(161, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
+  if (x.asked(161, self === min(state.members, 'spec/cluster/controller/satellites.mu:66:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3560,7 +3570,7 @@ function commandSatellite(x: ControllerWork, host: number, directive: Directive)
   if (x.asked(162, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:72:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:71:54'),
       directive,
     }))
   }
@@ -4936,6 +4946,12 @@ function quorum({ state }: ControllerReading): boolean {
 }
 
 /** spec/cluster/controller/status-exchange.mu */
+function actsAsQuorate(x: ControllerReading): boolean {
+  const { state } = x
+  return quorum(x) || optionsOf(state.replica.cluster.cib).policy === 'Ignore'
+}
+
+/** spec/cluster/controller/status-exchange.mu */
 function ownKnowledge(x: ControllerReading): Knowledge {
   const { state } = x
   return Knowledge$({
@@ -5147,7 +5163,7 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
     state.members,
     setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:30:77'))
+        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:29:77'))
       ).map(([h, n]) => n),
     ),
   )
@@ -5456,45 +5472,45 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'known.neverQuorate' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 8, text: 'not known.canPlan' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'members subset keys(reports)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 8, text: 'node != from' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 10, text: 'n == self' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 12, text: 'n == self' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 5, text: 'become Acting', field: 'phase' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 197, column: 8, text: 'tracksSurvivors()' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 201, column: 10, text: 'n in members' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 8, text: 'down != {}' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 219, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 220, column: 8, text: 'awaitingNodes' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 220, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 242, column: 8, text: 'quorum()' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 258, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 259, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 8, text: 'known.neverQuorate' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 8, text: 'not known.canPlan' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'members subset keys(reports)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 8, text: 'node != from' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 165, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 10, text: 'n == self' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 12, text: 'n == self' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 197, column: 5, text: 'become Acting', field: 'phase' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 198, column: 8, text: 'tracksSurvivors()' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 202, column: 10, text: 'n in members' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 210, column: 8, text: 'down != {}' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 220, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 221, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 224, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 243, column: 8, text: 'quorum()' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 260, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 266, column: 8, text: 'fresh and not awaitingNodes and actsAsQuorate()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 266, column: 58, text: 'fresh := false', field: 'fresh' },
   /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5599,15 +5615,15 @@ const sites: readonly Site[] = [
   /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
   /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 152, column: 17, text: 'n in keys(reports)' },
   /* 153 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 157, column: 8, text: 'given.hosts != before.hosts' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 36, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'self == min(members)' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 8, text: 'host in remotes' },
   /* 163 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
   /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 165 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
@@ -5790,17 +5806,17 @@ const sites: readonly Site[] = [
   /* 342 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
   /* 343 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'members := {}', field: 'members' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'members := all', field: 'members' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'hasEarlierRelease := not knowsAuthority(protocol)', field: 'hasEarlierRelease' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 351 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 8, text: 'self in keys(reports)' },
-  /* 354 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'not now' },
-  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 251, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'hasEarlierRelease := not knowsAuthority(protocol)', field: 'hasEarlierRelease' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 89, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 351 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'self in keys(reports)' },
+  /* 354 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 8, text: 'not now' },
+  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
   /* 356 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
   /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
   /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
@@ -5856,14 +5872,14 @@ const sites: readonly Site[] = [
   /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
   /* 409 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
   /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not hasEarlierRelease and not affectsPlan(replica.cluster.cib, before, written)' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 114, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 8, text: 'without != inGracePeriod' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 118, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
   /* 419 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
   /* 420 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
   /* 421 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },

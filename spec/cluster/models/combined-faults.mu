@@ -5,11 +5,13 @@
 
 use policy/ocf: taskNotify
 use cluster/properties: SoundPlans, ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
+use cluster/fencer: CallFenceAgent
+use cluster/messages: Announce, Serving
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, withOption
 use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequest, web, primary
-use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Straddle, LoseToken, BootAlone, Mend, Unplug,
-  Kill, KillAll, twoSupplies, outdatedList
+use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
+  Unplug, Kill, KillAll, twoSupplies, outdatedList
 
 model ClusterGuarantees {
   nodes members: 3 of Controlled {
@@ -327,6 +329,40 @@ model StartupOrphan of PairOrphan {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
   expect holds, distinct 310
+}
+
+/// A starting cluster fences an absent node only after it has waited for it with quorum.
+monitor StartupWait {
+  state {
+    quorate: set<Node> = {}
+    hasWaited: bool = false
+  }
+  on Serving(quorate: now) at node {
+    quorate := if now then quorate + { node } else quorate - { node }
+  }
+  on Announce(msg) at node {
+    if msg is StartupTimeout and node in quorate { hasWaited := true }
+  }
+  on CallFenceAgent at node { assert waitsWithQuorum: hasWaited }
+}
+
+/// One of three nodes starts long before the second, and the third stays away.
+model StaggeredStart of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 2, joinsAtStart: false },
+    Controller { initial: sized(3), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator JoinRing at { 1 } <= 1
+    operator JoinRing at { 2 } <= 1
+  }
+  monitors StartupWait
+  begins settled: true
+  sometimes waitedAlone: 1.Controller.phase == Acting and 1.Controller.members == { 1 } and not 1.awaitingNodes
+  sometimes fences: 3 in keys(1.Controller.fencing)
+  expect holds, distinct 1_873
 }
 
 /// Every notification fails.

@@ -11,9 +11,9 @@ use cluster/models/edits: TwoWriters
 use cluster/models/fragmentation: WordsInParts
 use cluster/models/fencer: FencerLevels, FencersOverlap
 use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
-use cluster/models/combined-faults: StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow, PairRejoins,
-  ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown, ClusterOneFencer,
-  PairFailingNotify
+use cluster/models/combined-faults: StaggeredStart, StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults,
+  PairWindow, PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance,
+  ClusterShutdown, ClusterOneFencer, PairFailingNotify
 use cluster/models/ordinary-day: UnfencingInCycle, ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion,
   FailsBeforeStop, FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, DemotedAfterRecovery, StartedByHand,
   StartedByHandAfterCleanup
@@ -405,4 +405,10 @@ mutant RevivesFailureOnDemotion of Controller on DemotedAfterRecovery {
 mutant NotifiesForEver of Controller on UnfencingInCycle {
   change `onlyNotified := plan.notifiesOnce` to ``
   caught by makesProgress
+}
+
+/// A node that has waited alone leaves no wait to the first quorum, which fences the nodes that are still starting.
+mutant LoneNodeUsesUpWait of Controller on StaggeredStart {
+  change `not awaitingNodes and actsAsQuorate()` to `not awaitingNodes`
+  caught by waitsWithQuorum
 }
