@@ -47,6 +47,15 @@ export const accepted: readonly Accepted[] = [
       differingActions(difference).every(one => isRestartedDependent(difference, one) || isUndone(difference, one)),
   },
   {
+    name: 'Pacemaker restarts a resource whose attribute is missing for a moment',
+    covers: difference =>
+      difference.kind === 'parameter: missing stop' &&
+      countsAlike(difference) &&
+      differingActions(difference).every(
+        one => isUndone(difference, one) && needsAttributeOfRestart(difference, one.resource),
+      ),
+  },
+  {
     name: 'Pacemaker demotes an instance whose start has failed',
     covers: difference => {
       const all = differingActions(difference)
@@ -196,6 +205,15 @@ function isRestartedDependent(difference: Difference, { resource, ours }: Action
 function isUndone(difference: Difference, { resource, host, ours, theirs }: Actions): boolean {
   const restores = { 'stop start': 'Start', 'demote promote': 'Promote' }[theirs]
   return ours === '' && restores !== undefined && decided(difference, `${restores} ${resource}\\b.* ${host} \\)`)
+}
+
+/** Whether Pacemaker has restarted a resource whose attribute a rule requires, and has stopped this one for lack of a node. */
+function needsAttributeOfRestart(difference: Difference, resource: string): boolean {
+  const writers = [...difference.scenario.constraints.join().matchAll(/attribute="up-(\w+)"/g)]
+  return (
+    writers.some(([, writer]) => decided(difference, `Restart ${writer}\\b.* due to resource definition change`)) &&
+    decided(difference, `Stop ${resource}\\b.* due to node availability`)
+  )
 }
 
 function countsAlike({ lines }: Difference): boolean {

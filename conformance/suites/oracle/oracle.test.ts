@@ -58,6 +58,18 @@ test('a restart that Muster lacks is accepted only with its cause in the log of 
     expect(isAccepted(step, observation(), because('Restart p1 ( op1 ) due to resource definition change'))).toBe(false)
 })
 
+test('a restart for a missing attribute is accepted only if the restart of its writer explains it', () => {
+  const scenario = { ...drawScenario(1), constraints: ['<expression attribute="up-p2" operation="not_defined"/>'] }
+  const accepts = (...decisions) =>
+    acceptedAs(difference('parameter', scenario, observation(), { ...restart, decisions }))
+  const cause = 'Restart p2:0 ( op1 ) due to resource definition change'
+  const undone = ['Stop p1 ( op1 ) due to node availability', 'Start p1 ( op1 )']
+  expect(accepts(cause, ...undone)).toMatch(/missing for a moment/)
+  expect(accepts(cause.replace('p2', 'p3'), ...undone)).toBeUndefined()
+  expect(accepts(cause, undone[0])).toBeUndefined()
+  expect(accepts(cause, undone[1])).toBeUndefined()
+})
+
 test('no rule accepts a stop, demotion or fencing by Muster alone, or a service that it leaves down', () => {
   const up = observation({}, { 'p1 on op1': 'promoted' })
   const restless = { ...up, report: undefined }
