@@ -44,6 +44,8 @@ import {
   ForwardedShape,
   type GrantFound,
   GrantFoundShape,
+  type GrantSought,
+  GrantSoughtShape,
   type GrantTicket,
   GrantTicketShape,
   type Heartbeat,
@@ -86,6 +88,7 @@ import {
  * the site eligible, and the site writes the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
  * and sends `Revoke`.
  *
+ * A site answers only once its member has looked for the grant in its cluster, which `ManualForgotten` checks.
  * With `--immediate` a site asks no other. The machine reports the two owners that this can cause with `SeveralOwners`.
  * `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
  */
@@ -166,6 +169,8 @@ export interface ManualTicketState {
    * Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
    */
   readonly principal: boolean
+  /** The site's cluster may have a grant that this member has forgotten. */
+  readonly isUnsure: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -195,6 +200,7 @@ function fresh(): ManualTicketState {
     unheard: emptySet<NodeId>(),
     consulting: false,
     principal: true,
+    isUnsure: false,
     armed: emptySet(),
   }
 }
@@ -211,6 +217,7 @@ function copy(state: ManualTicketState): Open<ManualTicketState> {
     unheard: state.unheard,
     consulting: state.consulting,
     principal: state.principal,
+    isUnsure: state.isUnsure,
     armed: state.armed,
   }
 }
@@ -220,6 +227,7 @@ function react(name: string): Reaction<ManualTicketWork> {
   return match<string, Reaction<ManualTicketWork>>(name)
     .with('start', () => x => onStart(x))
     .with('GrantFound', () => (x, { body }) => onGrantFound(x, body as GrantFound))
+    .with('GrantSought', () => (x, { body }) => onGrantSought(x, body as GrantSought))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
     .with('ShutDown', () => x => onShutDown(x))
     .with('renew', () => x => onRenew(x))
@@ -253,7 +261,7 @@ function onStart(x: ManualTicketWork): void {
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   if (x.asked(23, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '57:19'), '70:34'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '60:19'), '73:34'))
   }
 }
 
@@ -265,10 +273,15 @@ function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   acquire(x)
 }
 
+function onGrantSought(x: ManualTicketWork, { isOngoing }: GrantSought): void {
+  const { state } = x
+  state.isUnsure = x.wrote(26, isOngoing)
+}
+
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
-  if (!x.asked(26, validFor > 0)) return x.refuse(26) // the site does not have the grant
-  state.revoking = x.wrote(27, wasRevoking)
+  if (!x.asked(27, validFor > 0)) return x.refuse(27) // the site does not have the grant
+  state.revoking = x.wrote(28, wasRevoking)
   acquire(x)
 }
 
@@ -283,32 +296,33 @@ function onRenew(x: ManualTicketWork): void {
 
 function onRetryTimeout(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(28, int(state.retry + 1, '120:14'))
-  if (x.asked(29, state.retry <= config.retries)) {
+  state.retry = x.wrote(29, int(state.retry + 1, '124:14'))
+  if (x.asked(30, state.retry <= config.retries)) {
     sendRequest(x)
   }
 }
 
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(30, state.asked === request)) return x.refuse(30) // no such acknowledgement is awaited
-  state.acked = x.wrote(31, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(32, same(state.acked, others(x)))) {
+  if (!x.asked(31, state.asked === request)) return x.refuse(31) // no such acknowledgement is awaited
+  state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(33, same(state.acked, others(x)))) {
     x.cancel(retryTimeout)
   }
 }
 
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(33, granted(x) && owner === peer)) return x.refuse(33) // the rejection names no second owner
+  if (!x.asked(34, granted(x) && owner === peer)) return x.refuse(34) // the rejection names no second owner
   recordOwner(x, peer)
-  state.acked = x.wrote(34, union(state.acked, setOf<NodeId>([peer])))
+  state.acked = x.wrote(35, union(state.acked, setOf<NodeId>([peer])))
 }
 
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   // this site may be about to have the ticket
-  if (!x.asked(35, size(state.unheard) === 0 && !state.consulting)) return x.refuse(35)
+  if (!x.asked(36, size(state.unheard) === 0 && !state.consulting)) return x.refuse(36)
+  if (!x.asked(37, granted(x) || !state.isUnsure)) return x.refuse(37) // this site's cluster may have the ticket
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -326,27 +340,27 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
 function onSilence(x: ManualTicketWork): void {
   const { config, self, state } = x
   // no other site is believed to own the ticket
-  if (!x.asked(36, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(36)
+  if (!x.asked(38, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(38)
   x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([self])))
-  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '57:19'), '151:5'))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '60:19'), '156:5'))
 }
 
 /** A member believes only a site's report about itself. */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
-  if (x.asked(37, owner === peer)) {
+  if (x.asked(39, owner === peer)) {
     follow(x, peer, theirs)
   } else {
-    state.owners = x.wrote(38, without(state.owners, setOf<NodeId>([peer])))
+    state.owners = x.wrote(40, without(state.owners, setOf<NodeId>([peer])))
   }
-  if (!x.asked(39, has(state.unheard, peer))) return x.refuse(39) // no grant waits for this answer
+  if (!x.asked(41, has(state.unheard, peer))) return x.refuse(41) // no grant waits for this answer
   state.unheard = x.wrote(
-    40,
+    42,
     size(state.owners) === 0 ? without(state.unheard, setOf<NodeId>([peer])) : emptySet<NodeId>(),
   )
-  if (!x.asked(41, size(state.unheard) === 0)) return x.refuse(41) // another site may have the ticket
+  if (!x.asked(43, size(state.unheard) === 0)) return x.refuse(43) // another site may have the ticket
   x.cancel(answers)
-  if (x.asked(42, size(state.owners) === 0)) {
+  if (x.asked(44, size(state.owners) === 0)) {
     consult(x)
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
@@ -356,7 +370,7 @@ function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
-  if (x.asked(43, granted(x))) {
+  if (x.asked(45, granted(x))) {
     x.send(Rejected$({ kind: 'Rejected', result: 'TermStillValid', leader: self, term: state.term, validFor: 0 }), peer)
   } else {
     x.send(
@@ -395,7 +409,7 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
-  state.owners = x.wrote(44, without(state.owners, setOf<NodeId>([peer])))
+  state.owners = x.wrote(46, without(state.owners, setOf<NodeId>([peer])))
   x.send(
     Ack$({
       kind: 'Ack',
@@ -409,27 +423,27 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
     }),
     peer,
   )
-  if (x.asked(45, granted(x))) {
+  if (x.asked(47, granted(x))) {
     sendHeartbeat(x)
-  } else if (x.asked(46, known)) {
+  } else if (x.asked(48, known)) {
     writeGrant(x)
   }
 }
 
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(47, !has(config.sites, self))) {
+  if (x.asked(49, !has(config.sites, self))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(48, granted(x) && !state.revoking)) {
+  } else if (x.asked(50, granted(x) && !state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
-  } else if (x.asked(49, state.revoking || size(state.owners) !== 0 && !immediate)) {
+  } else if (x.asked(51, state.revoking || size(state.owners) !== 0 && !immediate)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(50, !state.principal)) {
+  } else if (x.asked(52, !state.principal)) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(51, immediate || same(config.sites, setOf<NodeId>([self])))) {
+  } else if (x.asked(53, immediate || same(config.sites, setOf<NodeId>([self])))) {
     consult(x)
   } else {
-    state.unheard = x.wrote(52, without(config.sites, setOf<NodeId>([self])))
+    state.unheard = x.wrote(54, without(config.sites, setOf<NodeId>([self])))
     x.send(AskStatus$({ kind: 'AskStatus' }), state.unheard)
     x.arm(answers, config.timeout)
   }
@@ -438,13 +452,13 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
 function onAnswers(x: ManualTicketWork): void {
   const { state } = x
   x.emit(Declined$({ kind: 'Declined', obstacle: SitesSilent$({ kind: 'SitesSilent', sites: state.unheard }) }))
-  state.unheard = x.wrote(53, emptySet<NodeId>())
+  state.unheard = x.wrote(55, emptySet<NodeId>())
 }
 
 function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChecked): void {
   const { state } = x
-  if (!x.asked(54, state.consulting)) return x.refuse(54) // no grant waits
-  state.consulting = x.wrote(55, false)
+  if (!x.asked(56, state.consulting)) return x.refuse(56) // no grant waits
+  state.consulting = x.wrote(57, false)
   if (obstacle !== null) {
     x.emit(Declined$({ kind: 'Declined', obstacle }))
   } else {
@@ -460,29 +474,29 @@ function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChec
 function onCandidacyChanged(x: ManualTicketWork, { willing, principal: actsForSite }: CandidacyChanged): void {
   const { state } = x
   const changed = actsForSite !== state.principal
-  state.principal = x.wrote(56, actsForSite)
-  if (!x.asked(57, granted(x))) return x.refuse(57) // this site does not have the ticket
-  if (x.asked(58, !willing)) {
+  state.principal = x.wrote(58, actsForSite)
+  if (!x.asked(59, granted(x))) return x.refuse(59) // this site does not have the ticket
+  if (x.asked(60, !willing)) {
     revoke(x)
-  } else if (x.asked(59, changed && !state.revoking)) {
+  } else if (x.asked(61, changed && !state.revoking)) {
     writeGrant(x)
   }
 }
 
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
-  if (x.asked(60, granted(x))) {
+  if (x.asked(62, granted(x))) {
     revoke(x)
-    if (x.asked(61, state.revoking)) {
+    if (x.asked(63, state.revoking)) {
       x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
     }
-  } else if (x.asked(62, size(state.owners) === 0)) {
+  } else if (x.asked(64, size(state.owners) === 0)) {
     x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
   } else {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '246:50')]),
+      owners: setOf<NodeId>([min(state.owners, '251:50')]),
       term: state.term,
     }))
   }
@@ -490,11 +504,11 @@ function onRevokeTicket(x: ManualTicketWork): void {
 
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(63, command === 'ToRevoke')) return x.refuse(63) // a manual ticket is not handed over
-  if (x.asked(64, granted(x))) {
+  if (!x.asked(65, command === 'ToRevoke')) return x.refuse(65) // a manual ticket is not handed over
+  if (x.asked(66, granted(x))) {
     revoke(x)
   }
-  if (x.asked(65, !granted(x))) {
+  if (x.asked(67, !granted(x))) {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true, incarnation: 0 }), peer)
   }
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
@@ -503,7 +517,7 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or no stop is known
-  if (!x.asked(66, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(66)
+  if (!x.asked(68, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(68)
   completeRevoke(x)
 }
 
@@ -540,7 +554,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '57:19'), '99:70'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '60:19'), '103:70'))
   }
   if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
@@ -549,7 +563,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
 
 function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '106:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '110:5'))
   beginRequest(x, 'OfHeartbeat')
 }
 
@@ -670,73 +684,75 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 90, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 94, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 98, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 99, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
-  /* 4 */ { kind: 'if', file, line: 100, column: 8, text: 'size(owners) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 114, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 6 */ { kind: 'assign', file, line: 115, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 7 */ { kind: 'assign', file, line: 116, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 8 */ { kind: 'if', file, line: 124, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 9 */ { kind: 'assign', file, line: 165, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 10 */ { kind: 'if', file, line: 166, column: 8, text: 'not known and not granted()' },
-  /* 11 */ { kind: 'if', file, line: 168, column: 8, text: 'size(owners) > 1' },
-  /* 12 */ { kind: 'assign', file, line: 213, column: 5, text: 'unheard := {}', field: 'unheard' },
-  /* 13 */ { kind: 'assign', file, line: 215, column: 5, text: 'consulting := true', field: 'consulting' },
-  /* 14 */ { kind: 'when', file, line: 256, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 15 */ { kind: 'assign', file, line: 257, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 16 */ { kind: 'if', file, line: 261, column: 8, text: 'config.reports' },
-  /* 17 */ { kind: 'assign', file, line: 268, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 18 */ { kind: 'assign', file, line: 269, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 19 */ { kind: 'if', file, line: 64, column: 8, text: 'config.floating' },
-  /* 20 */ { kind: 'assign', file, line: 65, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 21 */ { kind: 'assign', file, line: 66, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 22 */ { kind: 'if', file, line: 68, column: 8, text: 'granted()' },
-  /* 23 */ { kind: 'if', file, line: 70, column: 8, text: 'owners - { self } != {}' },
-  /* 24 */ { kind: 'when', file, line: 74, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 25 */ { kind: 'assign', file, line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 26 */ { kind: 'when', file, line: 79, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
-  /* 27 */ { kind: 'assign', file, line: 80, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 28 */ { kind: 'assign', file, line: 120, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 29 */ { kind: 'if', file, line: 121, column: 8, text: 'retry <= config.retries' },
-  /* 30 */ { kind: 'when', file, line: 132, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
-  /* 31 */ { kind: 'assign', file, line: 133, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 32 */ { kind: 'if', file, line: 134, column: 8, text: 'acked == others()' },
-  /* 33 */ { kind: 'when', file, line: 137, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
-  /* 34 */ { kind: 'assign', file, line: 139, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 35 */ { kind: 'when', file, line: 145, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
-  /* 36 */ { kind: 'when', file, line: 149, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
-  /* 37 */ { kind: 'if', file, line: 155, column: 8, text: 'owner == Some(peer)' },
-  /* 38 */ { kind: 'assign', file, line: 155, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 39 */ { kind: 'when', file, line: 156, column: 10, text: 'peer in unheard', reason: 'no grant waits for this answer' },
-  /* 40 */ { kind: 'assign', file, line: 157, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
-  /* 41 */ { kind: 'when', file, line: 158, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
-  /* 42 */ { kind: 'if', file, line: 160, column: 8, text: 'owners == {}' },
-  /* 43 */ { kind: 'if', file, line: 172, column: 8, text: 'granted()' },
-  /* 44 */ { kind: 'assign', file, line: 184, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 45 */ { kind: 'if', file, line: 186, column: 8, text: 'granted()' },
-  /* 46 */ { kind: 'if', file, line: 186, column: 46, text: 'known' },
-  /* 47 */ { kind: 'if', file, line: 192, column: 8, text: 'not self in config.sites' },
-  /* 48 */ { kind: 'if', file, line: 194, column: 15, text: 'granted() and not revoking' },
-  /* 49 */ { kind: 'if', file, line: 196, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 50 */ { kind: 'if', file, line: 198, column: 15, text: 'not principal' },
-  /* 51 */ { kind: 'if', file, line: 200, column: 15, text: 'immediate or config.sites == { self }' },
-  /* 52 */ { kind: 'assign', file, line: 203, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
-  /* 53 */ { kind: 'assign', file, line: 210, column: 5, text: 'unheard := {}', field: 'unheard' },
-  /* 54 */ { kind: 'when', file, line: 219, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 55 */ { kind: 'assign', file, line: 220, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 56 */ { kind: 'assign', file, line: 234, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 57 */ { kind: 'when', file, line: 235, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
-  /* 58 */ { kind: 'if', file, line: 236, column: 8, text: 'not willing' },
-  /* 59 */ { kind: 'if', file, line: 236, column: 41, text: 'changed and not revoking' },
-  /* 60 */ { kind: 'if', file, line: 240, column: 8, text: 'granted()' },
-  /* 61 */ { kind: 'if', file, line: 242, column: 10, text: 'revoking' },
-  /* 62 */ { kind: 'if', file, line: 243, column: 15, text: 'owners == {}' },
-  /* 63 */ { kind: 'when', file, line: 250, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 64 */ { kind: 'if', file, line: 251, column: 8, text: 'granted()' },
-  /* 65 */ { kind: 'if', file, line: 252, column: 8, text: 'not granted()' },
-  /* 66 */ { kind: 'when', file, line: 264, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
+  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 98, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 103, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 104, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 118, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 119, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 120, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 128, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 170, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 171, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 173, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'assign', file, line: 218, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 13 */ { kind: 'assign', file, line: 220, column: 5, text: 'consulting := true', field: 'consulting' },
+  /* 14 */ { kind: 'when', file, line: 261, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 15 */ { kind: 'assign', file, line: 262, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 16 */ { kind: 'if', file, line: 266, column: 8, text: 'config.reports' },
+  /* 17 */ { kind: 'assign', file, line: 273, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 18 */ { kind: 'assign', file, line: 274, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 19 */ { kind: 'if', file, line: 67, column: 8, text: 'config.floating' },
+  /* 20 */ { kind: 'assign', file, line: 68, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 21 */ { kind: 'assign', file, line: 69, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 22 */ { kind: 'if', file, line: 71, column: 8, text: 'granted()' },
+  /* 23 */ { kind: 'if', file, line: 73, column: 8, text: 'owners - { self } != {}' },
+  /* 24 */ { kind: 'when', file, line: 77, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 25 */ { kind: 'assign', file, line: 78, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 26 */ { kind: 'assign', file, line: 81, column: 31, text: 'isUnsure := isOngoing', field: 'isUnsure' },
+  /* 27 */ { kind: 'when', file, line: 83, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
+  /* 28 */ { kind: 'assign', file, line: 84, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 29 */ { kind: 'assign', file, line: 124, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 30 */ { kind: 'if', file, line: 125, column: 8, text: 'retry <= config.retries' },
+  /* 31 */ { kind: 'when', file, line: 136, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
+  /* 32 */ { kind: 'assign', file, line: 137, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 33 */ { kind: 'if', file, line: 138, column: 8, text: 'acked == others()' },
+  /* 34 */ { kind: 'when', file, line: 141, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
+  /* 35 */ { kind: 'assign', file, line: 143, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 36 */ { kind: 'when', file, line: 149, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
+  /* 37 */ { kind: 'when', file, line: 150, column: 10, text: 'granted() or not isUnsure', reason: 'this site\'s cluster may have the ticket' },
+  /* 38 */ { kind: 'when', file, line: 154, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
+  /* 39 */ { kind: 'if', file, line: 160, column: 8, text: 'owner == Some(peer)' },
+  /* 40 */ { kind: 'assign', file, line: 160, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 41 */ { kind: 'when', file, line: 161, column: 10, text: 'peer in unheard', reason: 'no grant waits for this answer' },
+  /* 42 */ { kind: 'assign', file, line: 162, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
+  /* 43 */ { kind: 'when', file, line: 163, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
+  /* 44 */ { kind: 'if', file, line: 165, column: 8, text: 'owners == {}' },
+  /* 45 */ { kind: 'if', file, line: 177, column: 8, text: 'granted()' },
+  /* 46 */ { kind: 'assign', file, line: 189, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 47 */ { kind: 'if', file, line: 191, column: 8, text: 'granted()' },
+  /* 48 */ { kind: 'if', file, line: 191, column: 46, text: 'known' },
+  /* 49 */ { kind: 'if', file, line: 197, column: 8, text: 'not self in config.sites' },
+  /* 50 */ { kind: 'if', file, line: 199, column: 15, text: 'granted() and not revoking' },
+  /* 51 */ { kind: 'if', file, line: 201, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 52 */ { kind: 'if', file, line: 203, column: 15, text: 'not principal' },
+  /* 53 */ { kind: 'if', file, line: 205, column: 15, text: 'immediate or config.sites == { self }' },
+  /* 54 */ { kind: 'assign', file, line: 208, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
+  /* 55 */ { kind: 'assign', file, line: 215, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 56 */ { kind: 'when', file, line: 224, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 57 */ { kind: 'assign', file, line: 225, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 58 */ { kind: 'assign', file, line: 239, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 59 */ { kind: 'when', file, line: 240, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
+  /* 60 */ { kind: 'if', file, line: 241, column: 8, text: 'not willing' },
+  /* 61 */ { kind: 'if', file, line: 241, column: 41, text: 'changed and not revoking' },
+  /* 62 */ { kind: 'if', file, line: 245, column: 8, text: 'granted()' },
+  /* 63 */ { kind: 'if', file, line: 247, column: 10, text: 'revoking' },
+  /* 64 */ { kind: 'if', file, line: 248, column: 15, text: 'owners == {}' },
+  /* 65 */ { kind: 'when', file, line: 255, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 66 */ { kind: 'if', file, line: 256, column: 8, text: 'granted()' },
+  /* 67 */ { kind: 'if', file, line: 257, column: 8, text: 'not granted()' },
+  /* 68 */ { kind: 'when', file, line: 269, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -750,6 +766,7 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
     { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'consulting', shape: { kind: 'bool' }, durable: false },
     { name: 'principal', shape: { kind: 'bool' }, durable: false },
+    { name: 'isUnsure', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
@@ -758,6 +775,7 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
 
 export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   hears: GrantFound
+    | GrantSought
     | Resume
     | ShutDown
     | GrantTicket
@@ -802,6 +820,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   ],
   hears: [
     GrantFoundShape,
+    GrantSoughtShape,
     ResumeShape,
     ShutDownShape,
     GrantTicketShape,

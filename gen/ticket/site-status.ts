@@ -32,6 +32,8 @@ import { type Shutdown, ShutdownShape, absenceBy } from '../ticket/cib-writer.ts
 import {
   type GrantFound,
   GrantFoundShape,
+  type GrantSought,
+  GrantSoughtShape,
   type LongPromise,
   LongPromiseShape,
   type Resume,
@@ -142,6 +144,7 @@ export const TakeOverShape: RecordShape = {
   fields: [{ name: 'survey', shape: ClusterSurveyShape }, { name: 'settings', shape: StoredSettingsShape }],
 }
 
+const GrantSought$ = maker<GrantSought>('kind', 'isOngoing')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition', 'leftActive')
 const GrantFound$ = maker<GrantFound>('kind', 'term', 'validFor')
 const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
@@ -193,11 +196,18 @@ function copy(state: SiteSurveyState): Open<SiteSurveyState> {
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string): Reaction<SiteSurveyWork> {
   return match<string, Reaction<SiteSurveyWork>>(name)
-    .with('start', () => () => {})
+    .with('start', () => x => onStart(x))
     .with('ClusterSurveyed', () => (x, { body }) => onClusterSurveyed(x, body as ClusterSurveyed))
     .with('WriteTicket', () => (x, { body }) => onWriteTicket(x, body as WriteTicket))
     .with('TakeOver', () => (x, { body }) => onTakeOver(x, body as TakeOver))
     .otherwise(() => ignoring('not handled here'))
+}
+
+function onStart(x: SiteSurveyWork): void {
+  const { state } = x
+  if (x.asked(1, state.searching)) {
+    x.emit(GrantSought$({ kind: 'GrantSought', isOngoing: true }))
+  }
 }
 
 function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
@@ -211,13 +221,12 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
   } else {
     x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition, leftActive: false }))
     // the node may have missed a grant or a revoke
-    if (!x.asked(0, state.searching && survey.synchronized && canRun(survey.partition))) return x.refuse(0)
-    state.searching = x.wrote(
-      1,
-      survey.grant === null && !subset(survey.partition.configured, survey.partition.members),
-    )
-    if (x.asked(2, survey.grant !== null)) {
+    if (!x.asked(2, state.searching && survey.synchronized && canRun(survey.partition))) return x.refuse(2)
+    if (x.asked(3, survey.grant !== null)) {
       x.emit(GrantFound$({ kind: 'GrantFound', term: 0, validFor: 0 }))
+    }
+    if (x.asked(4, survey.grant !== null || subset(survey.partition.configured, survey.partition.members))) {
+      endSearch(x)
     }
   }
 }
@@ -227,8 +236,8 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
-  if (x.asked(3, granted)) {
-    state.searching = x.wrote(4, false)
+  if (x.asked(5, granted && state.searching)) {
+    endSearch(x)
   }
 }
 
@@ -254,6 +263,12 @@ function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver
   }))
 }
 
+function endSearch(x: SiteSurveyWork): void {
+  const { state } = x
+  state.searching = x.wrote(0, false)
+  x.emit(GrantSought$({ kind: 'GrantSought', isOngoing: false }))
+}
+
 const settings: Settings<SiteSurveyConfig> = {
   fields: [
     { name: 'manual', shape: { kind: 'bool' }, optional: true },
@@ -267,11 +282,12 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 54, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
-  /* 1 */ { kind: 'assign', file, line: 56, column: 9, text: 'searching := it.grant == None and not it.partition.configured subset it.partition.members', field: 'searching' },
-  /* 2 */ { kind: 'if', file, line: 57, column: 12, text: 'it.grant != None' },
-  /* 3 */ { kind: 'if', file, line: 63, column: 8, text: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 63, column: 18, text: 'searching := false', field: 'searching' },
+  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'searching := false', field: 'searching' },
+  /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'searching' },
+  /* 2 */ { kind: 'when', file, line: 62, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
+  /* 3 */ { kind: 'if', file, line: 63, column: 12, text: 'it.grant != None' },
+  /* 4 */ { kind: 'if', file, line: 65, column: 12, text: 'it.grant != None or it.partition.configured subset it.partition.members' },
+  /* 5 */ { kind: 'if', file, line: 71, column: 8, text: 'granted and searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
@@ -285,7 +301,7 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
 
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
-  emits: PartitionIs | GrantFound | Restore | Resume,
+  emits: GrantSought | PartitionIs | GrantFound | Restore | Resume,
   messages: never,
 }> = {
   kind: 'machine',
@@ -299,7 +315,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   receives: [],
   hears: [ClusterSurveyedShape, WriteTicketShape, TakeOverShape],
   sends: [],
-  emits: [PartitionIsShape, GrantFoundShape, RestoreShape, ResumeShape],
+  emits: [GrantSoughtShape, PartitionIsShape, GrantFoundShape, RestoreShape, ResumeShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

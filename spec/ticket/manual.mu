@@ -5,12 +5,13 @@
 /// the site eligible, and the site writes the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
 /// and sends `Revoke`.
 ///
+/// A site answers only once its member has looked for the grant in its cluster, which `ManualForgotten` checks.
 /// With `--immediate` a site asks no other. The machine reports the two owners that this can cause with `SeveralOwners`.
 /// `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
 
 use ticket/messages: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
   GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
-  SiteReported, GrantFound, Resume, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
+  SiteReported, GrantFound, GrantSought, Resume, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
 
 /// This member knows of more than one site that claims the ticket.
 signal SeveralOwners(owners: set<Node>)
@@ -48,6 +49,8 @@ machine ManualTicket {
     consulting: bool = false
     /// Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
     principal: bool = true
+    /// The site's cluster may have a grant that this member has forgotten.
+    isUnsure: bool = false
   }
   timer retryTimeout as "again" = config.timeout
   timer answers = config.timeout
@@ -75,6 +78,7 @@ machine ManualTicket {
     term := max(term, theirs)
     acquire()
   }
+  on GrantSought(isOngoing) { isUnsure := isOngoing }
   on Resume(revoking: wasRevoking, validFor) {
     when validFor > 0s else "the site does not have the grant"
     revoking := wasRevoking
@@ -143,6 +147,7 @@ machine ManualTicket {
 
   on AskStatus from peer {
     when unheard == {} and not consulting else "this site may be about to have the ticket"
+    when granted() or not isUnsure else "this site's cluster may have the ticket"
     send MyIndex(leader: leader(), term: term, validFor: 0s) to peer
   }
   on silence {

@@ -2,7 +2,7 @@
 /// a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
 /// and `Resume`). It sends no messages. `GrantSearch`, `RegistryMoves` and the models derived from `OutageRules` include it.
 
-use ticket/messages: GrantFound, LongPromise, Resume, WriteTicket
+use ticket/messages: GrantFound, GrantSought, LongPromise, Resume, WriteTicket
 use ticket/bids: Bid
 use ticket/candidacy: Partition, PartitionIs, Restore, canRun
 use ticket/cib-writer: Shutdown, absenceBy
@@ -46,21 +46,29 @@ machine SiteSurvey {
     searching: bool = config.searches
   }
 
+  on start {
+    if searching { emit GrantSought(isOngoing: true) }
+  }
+  routine endSearch() {
+    searching := false
+    emit GrantSought(isOngoing: false)
+  }
+
   on ClusterSurveyed(survey, shutdown) {
     match survey {
       None => emit PartitionIs(partition: None, leftActive: absenceBy(shutdown, true) == LeftActive)
       Some(it) => {
         emit PartitionIs(partition: Some(it.partition))
         when searching and it.synchronized and canRun(it.partition) else "the node may have missed a grant or a revoke"
-        // An absent node may be the last to know of the grant, and bring it back.
-        searching := it.grant == None and not it.partition.configured subset it.partition.members
         if it.grant != None { emit GrantFound(term: 0, validFor: 0s) }
+        // An absent node may be the last to know of the grant, and bring it back.
+        if it.grant != None or it.partition.configured subset it.partition.members { endSearch() }
       }
     }
   }
   /// The member's own grant ends the search. Otherwise a survey in progress could bring that grant back after a revoke.
   on WriteTicket(granted) {
-    if granted { searching := false }
+    if granted and searching { endSearch() }
   }
 
   on TakeOver(survey, settings) {

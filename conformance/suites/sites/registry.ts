@@ -105,6 +105,17 @@ async function manualWiped(sites: Sites): Promise<void> {
   await sites.succeeds(b, 'revoke')
   await sites.succeeds(b, 'grant')
   await sites.runsAt([b])
+
+  sites.note("both members lose their state, while the owner's node does not answer")
+  await b.signal('muster', 'STOP')
+  for (const host of [a, b]) await host.signal('member', 'KILL')
+  for (const host of [a, b]) await host.shell(`rm -r ${memberState}`)
+  for (const host of [a, b]) await sites.startMember(host)
+  const { ok, output } = await sites.ticket(a, 'grant')
+  sites.expect(`the other site is refused: ${output}`, !ok && output.includes('may have it'))
+  await b.signal('muster', 'CONT')
+  await sites.until('the owner finds its grant', async () => (await sites.status(b))?.granted)
+  await sites.runsAt([b])
 }
 
 type Fault = (sites: Sites, host: Host) => Promise<() => Promise<unknown>>

@@ -2,10 +2,11 @@
 /// `--immediate`. Arbitrators have no say in a manual ticket, so the models have none.
 
 use ticket/manual: ManualTicket
-use ticket/candidacy: Candidacy
+use ticket/candidacy: Candidacy, Partition
 use ticket/forwarder: Forwarder
 use ticket/messages: GrantTicket, RevokeTicket, SiteReported, SiteStatus
 use ticket/models/sites: FirstGrant
+use ticket/site-status: ClusterGrant, ClusterSurvey, ClusterSurveyed, SiteSurvey
 
 stack ManualSite = ManualTicket, Candidacy, Forwarder, FirstGrant
 
@@ -46,4 +47,31 @@ model ManualGrantedTwice of ManualMoves {
     operator GrantTicket(immediate in { false }) at any node <= 2
   }
   expect violated oneOwner
+}
+
+stack SurveyedSite = ManualTicket, Candidacy, Forwarder, SiteSurvey
+
+const alone: Partition = Partition({ 1 }, { 1 }, quorate: true, fencing: true)
+const withoutGrant: ClusterSurvey? = Some(ClusterSurvey(alone, grant: None))
+const withGrant: ClusterSurvey? = Some(ClusterSurvey(alone, Some(ClusterGrant(remaining: None))))
+const noAnswer: ClusterSurvey? = None
+
+/// All members have lost their state. The cluster of site 3 still has the grant, and may be down for any time.
+model ManualForgotten {
+  nodes sites: 3 of SurveyedSite {
+    ManualTicket { sites: { 1, 2, 3 }, retries: 0 },
+    Forwarder { retries: 0 },
+    SiteSurvey { manual: true, searches: true }
+  }
+  world {
+    links datagram
+    timers early <= 0
+    operator ClusterSurveyed(survey in { withoutGrant }, shutdown in { None }) at { 2 } <= 1
+    operator ClusterSurveyed(survey in { noAnswer, withGrant }, shutdown in { None }) at { 3 } <= 2
+    operator GrantTicket(immediate in { false }) at { 1 } <= 1
+  }
+  always oneOwner: 1 not in 1.owners
+  sometimes hearsOfSecond: 1.unheard == { 3 }
+  sometimes learns: 1.owners == { 3 }
+  expect holds, distinct 193_260
 }

@@ -7,6 +7,7 @@ use ticket/cib-writer: TicketWriter
 use ticket/manual: ManualTicket
 use ticket/site-status: SiteSurvey
 use ticket/models/grant-search: FloatingStart, GrantSearch, GrantTakeOver, RevokedGrantSearch
+use ticket/models/manual: ManualForgotten
 use ticket/models/site-outages: OutageInMaintenance, OutageMemberRestarts, OutageSiteShutDown, OutageAfterReboot,
   OutageEverywhere
 use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedGrant, ConvergesAfterSiteMissedGrant,
@@ -94,8 +95,14 @@ mutant SearchesBeforeExchange of SiteSurvey on GrantSearch, RevokedGrantSearch {
 
 /// A member stops looking for a manual grant while a node is absent.
 mutant SearchEndsWithQuorum of SiteSurvey on GrantSearch {
-  change `not it.partition.configured subset it.partition.members` to `false`
+  change `it.partition.configured subset it.partition.members` to `true`
   caught by concludesTruly
+}
+
+/// A member without state denies a manual grant before it has read its cluster.
+mutant DeniesUnreadGrant of ManualTicket on ManualForgotten {
+  change `granted() or not isUnsure` to `true`
+  caught by oneOwner
 }
 
 /// A floating member starts while its node exchanges the tickets with a new member.

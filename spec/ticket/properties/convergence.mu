@@ -3,8 +3,8 @@
 ///
 /// Assumptions:
 ///
-/// - A majority of the members is up and connected, and has its state. Other members, and the clusters of sites, may stay down. For a manual ticket all
-///   members are up, since they believe only a site's report about itself.
+/// - A majority of the members is up and connected, and has its state. Other members, and the clusters of sites, may stay down. For a
+///   manual ticket all members are up and have read their clusters, since they believe only a site's report about itself.
 /// - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its `attr-prereq` and
 ///   `before-acquire-handler` pass.
 /// - The ticket is in use: a grant has succeeded, and no revoke was requested since. A manual ticket never fails over.

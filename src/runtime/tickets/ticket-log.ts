@@ -41,7 +41,7 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
       case 'NoTaker':
         return 'no other site answers and would take it'
       case 'ModesDiffer':
-        return 'a member has another protocol or mode. Beside boothd, give --booth-protocol; muster status names the member'
+        return 'a member has another protocol or mode. muster status names it. Give all the same protocol, which beside boothd is --booth-protocol'
       case 'StopsTooSlowly':
         return one.need.holds
           ? "a resource of the ticket is unmanaged here, and booth's protocol has no hold"
@@ -49,7 +49,7 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
       case 'NotFloating':
         return 'Pacemaker would keep the grant if this machine failed, so a site of several nodes needs a floating member'
       case 'SitesSilent':
-        return `${one.sites.items.map(nameOf).join(' and ')} does not answer, and may have it. If that site runs nothing, add --immediate`
+        return `${one.sites.items.map(nameOf).join(' and ')} may have it, because its member or a node of its cluster does not answer. If that site runs nothing, add --immediate`
     }
   }
 
