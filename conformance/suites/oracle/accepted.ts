@@ -49,7 +49,7 @@ export const accepted: readonly Accepted[] = [
   {
     name: 'Pacemaker restarts a resource whose attribute is missing for a moment',
     covers: difference =>
-      difference.kind === 'parameter: missing stop' &&
+      /^parameter.*: missing stop$/.test(difference.kind) &&
       countsAlike(difference) &&
       differingActions(difference).every(
         one => isUndone(difference, one) && needsAttributeOfRestart(difference, one.resource),
