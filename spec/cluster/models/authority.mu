@@ -121,7 +121,7 @@ model PairOverridden of PairAuthority {
   sometimes overruled: 2.hasOverridden and 1.discarded != []
   within rings: forall o in room: o.highest <= 7
   assume within rings
-  expect holds, distinct 210_320
+  expect holds, distinct 212_047
 }
 
 /// For steered walks: three nodes of which any one can be quorate, with any number of faults and changes, and an override.

@@ -71,7 +71,7 @@ model AbandonedTwice of AbandonedAtRestart {
     operator Command(wish in { Replace }) at { 1, 2 } <= 2
   }
   within apart: not (3.up and 3.commitState != None and 3.ownCommitState.committed.epoch > 0 and 1 in 3.replicas)
-  expect holds, distinct 111_465
+  expect holds, distinct 110_844
 }
 
 /// A quorum of disks has an unconfirmed change, and only node 3 has recorded that. Node 1 has restarted, so its ring with node 2 does

@@ -61,7 +61,7 @@ model UpgradeAtOnce {
   }
   monitors StoredNames, SoundPlans
   sometimes learned: 3.keptNames != {}
-  expect holds, distinct 221
+  expect holds, distinct 301
 }
 
 /// Node 3 joins without a folder, and the operator then puts the kept name into each file.

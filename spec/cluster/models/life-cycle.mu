@@ -339,12 +339,12 @@ model StoredOtherIds of OldExports {
     restarts
     operator LoadExport(export in { Current }) at { 1 } <= 0
   }
-  expect holds, distinct 212
+  expect holds, distinct 292
 }
 model StoredOldName of StoredOtherIds {
   nodes old { Installation { export: OldName } }
   nodes third { Installation { export: OldName } }
-  expect holds, distinct 212
+  expect holds, distinct 292
 }
 
 /// Node 3 is lost, and returns as another machine or under another name, before or after its fencing.
@@ -361,7 +361,7 @@ model Overhauls of OldExports {
     3 in Machines.serving or 3.planned == None and 1.version == 0 and (1.up or not 2.up) and (2.up or not 3.up)
   sometimes refused: Machines.turnedAway
   sometimes admitted: Machines.running == { "z" }
-  expect holds, distinct 700
+  expect holds, distinct 225
 }
 
 /// All daemons end while node 3 has the resource, and its id is given to a new machine before they start again.
@@ -381,7 +381,7 @@ model ReplacedWhileDown of OldExports {
   }
   within fewRings: forall n in alive: n.highest <= 8
   sometimes refused: Machines.turnedAway and 1.version == 1 and 2.version == 1
-  expect holds, distinct 474
+  expect holds, distinct 567
 }
 
 /// With a dynamic nodelist, node 3 is removed, and its id is given to a new machine.
@@ -393,7 +393,7 @@ model ReusedId of Overhauls {
     operator ReloadFile(reuses in { true, false }) at { 1 } <= 2
   }
   sometimes removed: 3 not in 1.replica.cluster.hosts
-  expect holds, distinct 1_360
+  expect holds, distinct 409
 }
 
 /// Node 3 stops in maintenance mode, and is removed while its resource still runs.
@@ -429,12 +429,12 @@ model ForeignJoiner of OldExports {
 model TwinJoiner of ForeignJoiner {
   nodes third { Installation { first: Some(TwinFolder) } }
   sometimes undecided: 1.wantsCib
-  expect holds, distinct 160
+  expect holds, distinct 200
 }
 /// A folder that has moved does not win either if other members cannot introduce themselves.
 model ForeignJoinerUnlisted of ForeignJoiner {
   nodes old { Installation { listsItself: false } }
-  expect holds, distinct 272
+  expect holds, distinct 350
 }
 
 /// The other two nodes have damaged folders. Nothing runs until the operator supplies a CIB.
@@ -460,7 +460,7 @@ model SuppliedWithoutNode of ForeignJoiner {
   }
   monitors Machines, Folders, Supplied, SoundPlans
   sometimes setAside: size(3.discarded) == 1
-  expect holds, distinct 299
+  expect holds, distinct 319
 }
 
 /// All nodes have got a new key during a shutdown, and keep their CIB.
@@ -494,5 +494,5 @@ model RebuiltCluster {
   monitors Machines, SoundPlans
   within fewRings: forall n in nodes: n.highest <= 8
   sometimes rebuilt: Machines.running == { "a" } and 1.replica.cluster.source == "first"
-  expect holds, distinct 336
+  expect holds, distinct 435
 }

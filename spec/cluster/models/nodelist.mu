@@ -225,5 +225,5 @@ model NodelistOff of NodelistRules {
     operator Edited(edit in { With, Newer }) at { 1 } <= 2
   }
   monitors Silence, NoFailedPlan
-  expect holds, distinct 220
+  expect holds, distinct 210
 }

@@ -87,7 +87,7 @@ model WidePairRules of DeployedRules {
   )
 }
 model WidePair of WidePairRules {
-  expect holds, distinct 716_521
+  expect holds, distinct 716_450
 }
 
 /// Three nodes with a promotable clone undergo any two faults, while one of them changes its parameters. No node returns.
