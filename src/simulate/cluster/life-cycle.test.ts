@@ -56,6 +56,19 @@ test.each(['other-key', 'twin'])('a foreign folder (%s) is set aside', async act
 })
 
 test.each([
+  ['twin', true],
+  ['other-key', false],
+])('nodes that have lost power before their first save adopt a foreign folder (%s): %s', async (action, adopts) => {
+  const log = await play(3, [
+    { at: 0, kind: 'disk-slow', on: ['a1', 'a2', 'a3'], ms: 13_000, amount: 10 },
+    { at: 5300, kind: 'state-foreign', unit: 'node', action, on: ['a3'], ms: 15_000 },
+    { at: 5300, kind: 'power-off', on: ['a1', 'a2'], ms: 100 },
+  ])
+  expect(/a1: CIB synchronised: epoch 7/.test(log)).toBe(adopts)
+  expect(/a3: the stored state belongs to another cluster/.test(log)).toBe(!adopts)
+})
+
+test.each([
   ['damaged', disk => disk.write('/var/lib/muster/kept_1', 'x')],
   ['missing', disk => disk.rename('/var/lib/muster/kept_1', '/var/lib/muster/kept_2')],
 ])('a lone node whose state file is %s keeps its last CIB, and waits for the operator', async (_, damage) => {

@@ -41,6 +41,10 @@ export function runLifeCycle(world: World): LifeCycle {
   const unused = new Set(world.machines.filter(one => one.retired))
   /** A machine that has lost its id while it may still run resources. */
   let abandoned: Machine | undefined
+  /** The machine that will start with the folder of a cluster that has this one's corosync.conf. */
+  let twin: string | undefined
+  /** No other folder had a home then, so the twin's looks like the one disk that has survived. */
+  let isTwinUnopposed = false
   /** The daemons that have yet to accept the latest corosync.conf. */
   const outdated = new Set<Process>()
   let reloadedAt = 0
@@ -159,7 +163,11 @@ export function runLifeCycle(world: World): LifeCycle {
     const { nodeid, name } = machine
     if (isIP(name) === 0 && cluster.hosts.has(nodeid) && nameIn(cluster, nodeid) !== name)
       violate(world, 'oneNodeEach', `${name} acts as ${nameIn(cluster, nodeid)}`)
-    if (cluster.cib.quorate && cluster.cib.resources.items.some(one => one.name === foreignResource))
+    if (
+      cluster.cib.quorate &&
+      !isTwinUnopposed &&
+      cluster.cib.resources.items.some(one => one.name === foreignResource)
+    )
       violate(world, 'ownCibOnly', `${name} acts on the CIB of another cluster`)
   }
 
@@ -177,6 +185,9 @@ export function runLifeCycle(world: World): LifeCycle {
     },
     started: ({ machine }) => {
       machine.isTurnedAway = false
+      if (machine.name !== twin) return
+      twin = undefined
+      isTwinUnopposed = site.machines.every(one => one === machine || replicatorAt(one)?.home === null)
     },
     handlerFor: ({ machine }, kind) => {
       if (kind === 'TurnedAway') return signal => awaitOperator(machine, signal as TurnedAway)
@@ -184,7 +195,10 @@ export function runLifeCycle(world: World): LifeCycle {
     },
   })
   return {
-    request: fault => void (fault.kind.endsWith('-node') && queue.push(carryOut(fault))),
+    request: fault => {
+      if (fault.kind === 'state-foreign' && fault.action === 'twin') [twin] = fault.on
+      if (fault.kind.endsWith('-node')) queue.push(carryOut(fault))
+    },
     advance: () => {
       if (queue[0]?.next().done) queue.shift()
     },
