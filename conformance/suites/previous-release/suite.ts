@@ -147,7 +147,10 @@ async function live(folder: string): Promise<Played> {
     folder,
     `${todaysTree}
     mv conformance today; old 'conformance/*'; cp -r today/checker conformance
-    cp today/lab/hosts/{muster,installed}.ts conformance/lab/hosts; rm -r today
+    cp today/lab/hosts/{muster,installed}.ts conformance/lab/hosts
+    # fast-check's samples have become asynchronous.
+    cp today/suites/resources/patchsets.ts conformance/suites/resources; rm -r today
+    sed -i 's/= comparePatchsets(/= await comparePatchsets(/' conformance/suites/resources/suite.ts
     ${fitOldImports}
     npm run build >/dev/null
     node dist/conformance/main.js --daemons --json >report.json || test -s report.json`,
