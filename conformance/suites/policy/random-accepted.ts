@@ -1,12 +1,12 @@
 /*
  * The differences from crm_simulate 3.0.0 that `policy-random` accepts. Muster stops no more than Pacemaker in any, except what a mandatory
- * constraint requires. The manual's page on the scheduler lists the same.
+ * constraint or clone-max requires. The manual's page on the scheduler lists the same.
  */
 
 import { type Action, promoted } from '../../../gen/policy/state.ts'
 import { printXml, type Tag } from '../../../src/formats/cib/print-xml.ts'
 import { childrenOf, within } from '../../../src/formats/cib/xml.ts'
-import { realActions } from './graphs.ts'
+import { type Graph, realActions } from './graphs.ts'
 import { differences, rootOf } from './levels.ts'
 import { type Comparison, compare } from './random-compare.ts'
 
@@ -21,6 +21,19 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     // Pacemaker takes the nodes in the order of a hash table of their ids. With other ids it does exactly what Muster does.
     name: 'Pacemaker breaks a tie by the hash of node ids',
     recognises: ({ input }, folder) => [1, 2, 3, 4, 5, 6].some(salt => agrees(input, withOtherIds(salt), folder)),
+  },
+  {
+    // A mandatory colocation gives both instances INFINITY, and the two schedulers compare different node scores after that.
+    name: 'Pacemaker breaks a tie between equal promotion scores in another way',
+    recognises: found => {
+      const tied = tiedForPromotion(found)
+      return !stopsMore(found) && found.lines.every(line => tied.some(name => line.slice(1).startsWith(`${name}_`)))
+    },
+  },
+  {
+    // Both agree once clone-max leaves no surplus.
+    name: 'Pacemaker takes the active members of an unmanaged cloned group for nodes',
+    recognises: (found, folder) => hasUnmanagedSurplusGroup(found) && agrees(found.input, withoutCloneMax, folder),
   },
   {
     // Pacemaker has since corrected this, and then demotes the same instances as Muster.
@@ -101,6 +114,35 @@ function isInClonedGroup({ decision: { work } }: Comparison, name: string | unde
   return member?.number != null && work.resources.at(member.parent ?? Number.NaN)?.sort === 'Group'
 }
 
+/** The resources that the schedulers promote on different nodes, although the instances there have the same promotion score. */
+function tiedForPromotion({ decision: { work }, theirs, ours }: Comparison): readonly string[] {
+  const scoresIn = (graph: Graph, name: string): ReadonlyMap<string, number> =>
+    new Map(
+      work.chosen.items.flatMap(({ resource, host, score }) => {
+        const action = `${name}_promote_0 ${work.cib.nodes.at(host ?? Number.NaN)?.name}`
+        const isPromoted = work.resources.at(resource)?.name === name && graph.values().some(one => one.name === action)
+        return isPromoted ? [[action, score] as const] : []
+      }),
+    )
+  return work.resources.items
+    .map(one => one.name)
+    .filter(name => {
+      const both = new Map([...scoresIn(theirs, name), ...scoresIn(ours, name)])
+      return both.size > scoresIn(ours, name).size && new Set(both.values()).size === 1 && both.size > 1
+    })
+}
+
+/** A group lists its node once for each active member that is unmanaged. */
+function hasUnmanagedSurplusGroup({ decision: { work } }: Comparison): boolean {
+  return work.resources.items.some(
+    one =>
+      one.sort === 'Group' &&
+      one.number != null &&
+      one.removed &&
+      one.active.items.length > new Set(one.active.items).size,
+  )
+}
+
 function pacemakerHas({ theirs }: Comparison, action: string): boolean {
   return [...theirs.values()].some(one => one.name.startsWith(action))
 }
@@ -137,6 +179,10 @@ function withOtherIds(salt: number): Edit {
     if (name !== 'node' && name !== 'node_state') return attributes
     return { ...attributes, id: Number(String(attributes.id).slice(1)) * (7 * salt + 1) ** 3 }
   }
+}
+
+function withoutCloneMax({ attributes }: Tag): Tag['attributes'] {
+  return attributes.name === 'clone-max' ? { ...attributes, name: 'unused' } : attributes
 }
 
 function withoutRoleAttribute({ attributes }: Tag): Tag['attributes'] {
