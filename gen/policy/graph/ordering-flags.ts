@@ -371,8 +371,8 @@ export function stopUnpairedInstance(given2: SchedulerState, i: number, next: nu
       ),
     })
   }
-  for (const m2 of itemAt(given2.resources, i, '242:24').members.items.filter(
-    m => itemAt(given2.resources, m, '242:57').place !== null
+  for (const m2 of itemAt(given2.resources, i, '244:14').members.items.filter(
+    m => itemAt(given2.resources, m, '245:11').place !== null
   )) {
     work = alter(work, { moved: concat(work.moved, findActions(work, m2, taskKey('Start'), null)) })
   }
@@ -387,8 +387,8 @@ export function applyFlag(
   flags: ActionFlags,
   flag: OrderingFlag,
 ): SchedulerState {
-  const a = itemAt(given2.actions, first2, '250:11')
-  const b = itemAt(given2.actions, next, '251:11')
+  const a = itemAt(given2.actions, first2, '252:11')
+  const b = itemAt(given2.actions, next, '253:11')
   if (flag === 'Implies') return b.optional && !flags.optional && !a.migratable
     ? makeRequired(given2, next, first2)
     : given2
@@ -407,14 +407,14 @@ export function applyFlag(
 }
 
 export function roleAt(work: SchedulerState, a: number): number {
-  const r = itemAt(work.actions, a, '270:54').resource
-  if (r !== null) return itemAt(work.resources, r, '271:14').role
+  const r = itemAt(work.actions, a, '272:54').resource
+  if (r !== null) return itemAt(work.resources, r, '273:14').role
   return unknown_
 }
 
 /** Makes `first` unmigratable if `next` is unmigratable. */
 export function propagateUnmigratable(work: SchedulerState, first2: number, next: number): SchedulerState {
-  return itemAt(work.actions, next, '277:6').migratable ? work : makeUnmigratable(work, first2, next)
+  return itemAt(work.actions, next, '279:6').migratable ? work : makeUnmigratable(work, first2, next)
 }
 
 /**
@@ -427,7 +427,7 @@ export function applyThenImpliesFirst(
   next: number,
   flags: ActionFlags,
 ): SchedulerState {
-  const b = itemAt(given2.actions, next, '282:11')
+  const b = itemAt(given2.actions, next, '284:11')
   if (b.optional) {
     return given2
   }
@@ -436,7 +436,7 @@ export function applyThenImpliesFirst(
 }
 
 export function applyUnmigratableThenBlocks(given2: SchedulerState, first2: number, next: number): SchedulerState {
-  const b = itemAt(given2.actions, next, '289:11')
+  const b = itemAt(given2.actions, next, '291:11')
   const work = b.migratable && b.runnable ? given2 : blockBy(given2, first2, next)
   return b.optional ? work : makeRequired(work, first2, next)
 }
@@ -444,11 +444,11 @@ export function applyUnmigratableThenBlocks(given2: SchedulerState, first2: numb
 /** Turns a pseudo-action into a real action. */
 export function clearPseudo(work: SchedulerState, a: number): SchedulerState {
   let work2: SchedulerState = work
-  if (!itemAt(work2.actions, a, '296:10').pseudo) {
+  if (!itemAt(work2.actions, a, '298:10').pseudo) {
     return work2
   }
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '297:3'), { pseudo: false }), '297:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '299:3'), { pseudo: false }), '299:3'),
   })
   work2 = alter(work2, { moved: append(work2.moved, a) })
   return work2
@@ -460,17 +460,17 @@ export function clearPseudo(work: SchedulerState, a: number): SchedulerState {
  */
 export function applyIntermediateStop(work: SchedulerState, first2: number, next: number): SchedulerState {
   let work2: SchedulerState = work
-  const b = itemAt(work2.actions, next, '304:11')
-  const same2 = itemAt(work2.actions, first2, '305:14').resource === b.resource
-  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '307:16').managed : false)
+  const b = itemAt(work2.actions, next, '306:11')
+  const same2 = itemAt(work2.actions, first2, '307:14').resource === b.resource
+  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '309:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
     return work2
   }
-  if (itemAt(work2.actions, first2, '311:6').runnable || !b.optional) {
+  if (itemAt(work2.actions, first2, '313:6').runnable || !b.optional) {
     work2 = makeRequired(work2, first2, next)
   }
   work2 = propagateUnmigratable(work2, first2, next)
-  const a = itemAt(work2.actions, first2, '313:11')
+  const a = itemAt(work2.actions, first2, '315:11')
   work2 = !a.optional && !a.runnable ? blockBy(work2, next, first2) : work2
   return work2
 }
@@ -480,8 +480,8 @@ export function applyIntermediateStop(work: SchedulerState, first2: number, next
  * stopped, or started on that node, as `next` would leave it.
  */
 export function applyAsymmetric(given2: SchedulerState, first2: number, next: number): SchedulerState {
-  const b = itemAt(given2.actions, next, '320:11')
-  if (itemAt(given2.actions, first2, '321:6').runnable) {
+  const b = itemAt(given2.actions, next, '322:11')
+  if (itemAt(given2.actions, first2, '323:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -493,7 +493,7 @@ export function applyAsymmetric(given2: SchedulerState, first2: number, next: nu
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '328:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '330:73').active, oneOf(b.host)),
     )
   return done2 ? given2 : blockBy(makeRequired(given2, next, first2), next, first2)
 }
