@@ -58,4 +58,22 @@ export const excuses: readonly (readonly [name: RegExp, reason: string])[] = [
     "A pair's fence device now has a delay by default, so the advice is gone.",
   ],
   [/^src\/cli\/test\/project\.test\.ts: a scenario that leaves/, 'A violated invariant now fails a scenario.'],
+  [
+    /^tickets-live: (?:failover_owner|revoke_arbitrator|booth|geostore|clock_steps|mutations|handler_site)$/,
+    'Its members stand beside boothd or in its place, which now needs `--booth-protocol`.',
+  ],
+  [/^tickets-live: members_reload_tickets$/, 'It expects the refusal of an `acquire-after` of 0, which is now safe.'],
+  [
+    /^(?:tickets-live: replication_pacemaker|sites: (?:member_moves|shutdown|pause|reboot|node_dies|cut_while_busy)|listeners: metrics)$/,
+    'It starts a ticket member with `--cib`.',
+  ],
+  [
+    /^(?:satellites: move, drain|agents: pcs\/|installed: (?:takeover|watchdog_partition|defaults)\/|resources: (?:a group is moved|the promoted role is moved by|a failure shows|a restart (?:and a new|that is abandoned|by command)|a node (?:dies during its restart|is fenced by command|without quorum refuses)|an export is valid|changes that are made|another user may not))/,
+    'It types a form of a command that the changelog lists as removed or changed.',
+  ],
+  [/^installed: status_page\//, "It expects the earlier order of the page's columns."],
+  [
+    /^planted: (?:datagrams_delivered_twice|stop_never_runs|failed_fencing_succeeds)$/,
+    'It patches a line of the source that has changed.',
+  ],
 ]
