@@ -358,7 +358,7 @@ model StaggeredStart of ClusterGuarantees {
     operator JoinRing at { 1 } <= 1
     operator JoinRing at { 2 } <= 1
   }
-  monitors StartupWait
+  monitors ActiveOnce, SoundPlans, StartupWait
   begins settled: true
   sometimes waitedAlone: 1.Controller.phase == Acting and 1.Controller.members == { 1 } and not 1.awaitingNodes
   sometimes fences: 3 in keys(1.Controller.fencing)
