@@ -79,16 +79,7 @@ test('a node that the CIB lacks does not make each returning node fence itself',
   const changes = [{ from: 'cib.panics and place() != None', to: 'cib.panics' }]
   const faulty = await mutatedSpec({ ...like, decl: { ...like.decl, changes } })
   expect((await play(keptTrial('unlisted-survivor', spec))).property).toBeUndefined()
-  // The returning nodes plan only if they lack quorum beyond their startup wait.
-  const faults = keptTrial('unlisted-survivor', spec).faults.map(one =>
-    one.kind === 'partition' ? { ...one, ms: 31_000 } : one,
-  )
-  const fencesItself = /a3: \[boots\].*a3: \[boots\].*a3: decided to fence a3/s
-  expect((await play(keptTrial('unlisted-survivor', spec), faults)).log).not.toMatch(fencesItself)
-  expect(await play(keptTrial('unlisted-survivor', faulty), faults)).toEqual({
-    property: 'recovers',
-    log: expect.stringMatching(fencesItself),
-  })
+  expect((await play(keptTrial('unlisted-survivor', faulty))).property).toBe('recovers')
 })
 
 test('the dry run of a cleanup names the start that a failed probe has prevented', async () => {

@@ -1,5 +1,6 @@
+import { isClean } from '../../../../gen/cluster/peers.ts'
 import { setOf } from '../../../core/value.ts'
-import { isSettled, membersAt } from '../daemon-state.ts'
+import { clusterAt, isSettled, membersAt } from '../daemon-state.ts'
 import type { Fault } from '../schedule.ts'
 import { bothSupplies, membershipTime } from '../setup.ts'
 import { faultOn, isRunning, type Machine, type Process, report, type Site, type World } from '../world.ts'
@@ -73,8 +74,17 @@ function isOwnDoing(world: World, { machine, error }: Process): boolean {
 
 function isWhole({ machines, remotes }: Site): boolean {
   const isCalm = (one: Machine): boolean => isRunning(one, 'node') && [...one.agents].every(agent => agent.recurring)
+  // A node that was removed from the nodelist while it was lost still has to be fenced.
+  const listed = new Set([...machines, ...remotes].map(one => one.nodeid))
+  function hasLostNode(one: Machine): boolean {
+    const cluster = clusterAt(one)
+    const nodes = cluster?.cib.nodes.items ?? []
+    return [...(cluster?.hosts ?? [])].some(
+      ([id, h]) => !listed.has(id) && nodes[h] !== undefined && !isClean(nodes[h]),
+    )
+  }
   return (
     [...machines, ...remotes].every(isCalm) &&
-    machines.every(one => membersAt(one)?.size === machines.length && isSettled(one))
+    machines.every(one => membersAt(one)?.size === machines.length && isSettled(one) && !hasLostNode(one))
   )
 }
