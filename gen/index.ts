@@ -206,6 +206,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   FloatingStart: () => import('./ticket/models/grant-search.ts').then(one => one.FloatingStart),
   PromptSite: () => import('./ticket/models/late-messages.ts').then(one => one.PromptSite),
   Rival: () => import('./ticket/models/latency.ts').then(one => one.Rival),
+  Incarnations: () => import('./ticket/models/manual.ts').then(one => one.Incarnations),
   MemberHost: () => import('./ticket/models/member-host.ts').then(one => one.MemberHost),
   BareLease: () => import('./ticket/models/members.ts').then(one => one.BareLease),
   Forger: () => import('./ticket/models/registry-assumptions.ts').then(one => one.Forger),

@@ -3,7 +3,19 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { emptyMap, emptySet, first, has, keysOf, size, subset, toList, union, without } from '../../src/core/ops.ts'
+import {
+  among,
+  emptyMap,
+  emptySet,
+  first,
+  has,
+  keysOf,
+  size,
+  subset,
+  toList,
+  union,
+  without,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -19,6 +31,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { $hashes } from '../hashes.ts'
+import { type MemberStarted, MemberStartedShape } from '../ticket/members/signals.ts'
 import {
   type Ack,
   AckShape,
@@ -88,7 +101,8 @@ import {
  * the site eligible, and the site writes the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
  * and sends `Revoke`.
  *
- * A site answers only once its member has looked for the grant in its cluster, which `ManualForgotten` checks.
+ * A site answers only once its member has looked for the grant in its cluster, which `ManualForgotten` checks. It does not answer
+ * while it waits for answers itself, so at most one of two simultaneous grants succeeds (`ManualGrantedTwice`).
  * With `--immediate` a site asks no other. The machine reports the two owners that this can cause with `SeveralOwners`.
  * `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
  */
@@ -110,10 +124,10 @@ const retryTimeout$ = maker<Named>('kind')
 const answers$ = maker<Named>('kind')
 const renew$ = maker<Named>('kind')
 const silence$ = maker<Named>('kind')
-const AskStatus$ = maker<AskStatus>('kind')
+const AskStatus$ = maker<AskStatus>('kind', 'round')
 const MayExit$ = maker<MayExit>('kind')
 const Renewing$ = maker<Renewing>('kind')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation', 'round')
 const Overgrant$ = maker<Result>('kind')
 const Answered$ = maker<Answered>('kind', 'result')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
@@ -162,6 +176,10 @@ export interface ManualTicketState {
   readonly asked: Request | null
   readonly acked: SortedSet<NodeId>
   readonly retry: number
+  /**
+   * Each grant asks with a new number, because an answer to an earlier question may be older than the other site's own grant.
+   */
+  readonly round: number
   /** A grant waits for the answers of these sites, and then for `EligibilityChecked`. */
   readonly unheard: SortedSet<NodeId>
   readonly consulting: boolean
@@ -197,6 +215,7 @@ function fresh(): ManualTicketState {
     asked: null,
     acked: emptySet<NodeId>(),
     retry: 0,
+    round: 1,
     unheard: emptySet<NodeId>(),
     consulting: false,
     principal: true,
@@ -214,6 +233,7 @@ function copy(state: ManualTicketState): Open<ManualTicketState> {
     asked: state.asked,
     acked: state.acked,
     retry: state.retry,
+    round: state.round,
     unheard: state.unheard,
     consulting: state.consulting,
     principal: state.principal,
@@ -226,6 +246,7 @@ function copy(state: ManualTicketState): Open<ManualTicketState> {
 function react(name: string): Reaction<ManualTicketWork> {
   return match<string, Reaction<ManualTicketWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('MemberStarted', () => (x, { body }) => onMemberStarted(x, body as MemberStarted))
     .with('GrantFound', () => (x, { body }) => onGrantFound(x, body as GrantFound))
     .with('GrantSought', () => (x, { body }) => onGrantSought(x, body as GrantSought))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
@@ -234,7 +255,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .with('again', () => x => onRetryTimeout(x))
     .with('Ack', () => (x, { body, from }) => onAck(x, body as Ack, from))
     .with('Rejected', () => (x, { body, from }) => onRejected(x, body as Rejected, from))
-    .with('AskStatus', () => (x, { from }) => onAskStatus(x, from))
+    .with('AskStatus', () => (x, { body, from }) => onAskStatus(x, body as AskStatus, from))
     .with('silence', () => x => onSilence(x))
     .with('MyIndex', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
     .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
@@ -259,29 +280,34 @@ function onStart(x: ManualTicketWork): void {
   if (x.asked(22, granted(x))) {
     serve(x)
   }
-  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), others(x))
   if (x.asked(23, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '60:19'), '73:34'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '64:19'), '77:34'))
   }
+}
+
+function onMemberStarted(x: ManualTicketWork, { incarnation }: MemberStarted): void {
+  const { state } = x
+  state.round = x.wrote(24, int(state.round + incarnation, '79:44'))
 }
 
 /** The ticket was already granted in the site's CIB when the member started. */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
-  if (!x.asked(24, !granted(x))) return x.refuse(24) // it knows
-  state.term = x.wrote(25, Math.max(state.term, theirs))
+  if (!x.asked(25, !granted(x))) return x.refuse(25) // it knows
+  state.term = x.wrote(26, Math.max(state.term, theirs))
   acquire(x)
 }
 
 function onGrantSought(x: ManualTicketWork, { isOngoing }: GrantSought): void {
   const { state } = x
-  state.isUnsure = x.wrote(26, isOngoing)
+  state.isUnsure = x.wrote(27, isOngoing)
 }
 
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
-  if (!x.asked(27, validFor > 0)) return x.refuse(27) // the site does not have the grant
-  state.revoking = x.wrote(28, wasRevoking)
+  if (!x.asked(28, validFor > 0)) return x.refuse(28) // the site does not have the grant
+  state.revoking = x.wrote(29, wasRevoking)
   acquire(x)
 }
 
@@ -296,33 +322,33 @@ function onRenew(x: ManualTicketWork): void {
 
 function onRetryTimeout(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(29, int(state.retry + 1, '124:14'))
-  if (x.asked(30, state.retry <= config.retries)) {
+  state.retry = x.wrote(30, int(state.retry + 1, '129:14'))
+  if (x.asked(31, state.retry <= config.retries)) {
     sendRequest(x)
   }
 }
 
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(31, state.asked === request)) return x.refuse(31) // no such acknowledgement is awaited
-  state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(33, same(state.acked, others(x)))) {
+  if (!x.asked(32, state.asked === request)) return x.refuse(32) // no such acknowledgement is awaited
+  state.acked = x.wrote(33, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(34, same(state.acked, others(x)))) {
     x.cancel(retryTimeout)
   }
 }
 
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(34, granted(x) && owner === peer)) return x.refuse(34) // the rejection names no second owner
+  if (!x.asked(35, granted(x) && owner === peer)) return x.refuse(35) // the rejection names no second owner
   recordOwner(x, peer)
-  state.acked = x.wrote(35, union(state.acked, setOf<NodeId>([peer])))
+  state.acked = x.wrote(36, union(state.acked, setOf<NodeId>([peer])))
 }
 
-function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
+function onAskStatus(x: ManualTicketWork, { round: theirs }: AskStatus, peer: NodeId): void {
   const { state } = x
   // this site may be about to have the ticket
-  if (!x.asked(36, size(state.unheard) === 0 && !state.consulting)) return x.refuse(36)
-  if (!x.asked(37, granted(x) || !state.isUnsure)) return x.refuse(37) // this site's cluster may have the ticket
+  if (!x.asked(37, size(state.unheard) === 0 && !state.consulting)) return x.refuse(37)
+  if (!x.asked(38, granted(x) || !state.isUnsure)) return x.refuse(38) // this site's cluster may have the ticket
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -332,6 +358,7 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
       vacant: false,
       lastOwned: null,
       incarnation: 0,
+      round: theirs,
     }),
     peer,
   )
@@ -340,27 +367,28 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
 function onSilence(x: ManualTicketWork): void {
   const { config, self, state } = x
   // no other site is believed to own the ticket
-  if (!x.asked(38, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(38)
-  x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([self])))
-  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '60:19'), '156:5'))
+  if (!x.asked(39, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(39)
+  x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), without(state.owners, setOf<NodeId>([self])))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '64:19'), '161:5'))
 }
 
 /** A member believes only a site's report about itself. */
-function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
+function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs, round: answered }: MyIndex, peer: NodeId): void {
   const { state } = x
-  if (x.asked(39, owner === peer)) {
+  if (x.asked(40, owner === peer)) {
     follow(x, peer, theirs)
   } else {
-    state.owners = x.wrote(40, without(state.owners, setOf<NodeId>([peer])))
+    state.owners = x.wrote(41, without(state.owners, setOf<NodeId>([peer])))
   }
-  if (!x.asked(41, has(state.unheard, peer))) return x.refuse(41) // no grant waits for this answer
+  // no grant waits for this answer
+  if (!x.asked(42, has(state.unheard, peer) && among<number>(answered, state.round, 0))) return x.refuse(42)
   state.unheard = x.wrote(
-    42,
+    43,
     size(state.owners) === 0 ? without(state.unheard, setOf<NodeId>([peer])) : emptySet<NodeId>(),
   )
-  if (!x.asked(43, size(state.unheard) === 0)) return x.refuse(43) // another site may have the ticket
+  if (!x.asked(44, size(state.unheard) === 0)) return x.refuse(44) // another site may have the ticket
   x.cancel(answers)
-  if (x.asked(44, size(state.owners) === 0)) {
+  if (x.asked(45, size(state.owners) === 0)) {
     consult(x)
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
@@ -370,7 +398,7 @@ function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
-  if (x.asked(45, granted(x))) {
+  if (x.asked(46, granted(x))) {
     x.send(Rejected$({ kind: 'Rejected', result: 'TermStillValid', leader: self, term: state.term, validFor: 0 }), peer)
   } else {
     x.send(
@@ -409,7 +437,7 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
-  state.owners = x.wrote(46, without(state.owners, setOf<NodeId>([peer])))
+  state.owners = x.wrote(47, without(state.owners, setOf<NodeId>([peer])))
   x.send(
     Ack$({
       kind: 'Ack',
@@ -423,28 +451,29 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
     }),
     peer,
   )
-  if (x.asked(47, granted(x))) {
+  if (x.asked(48, granted(x))) {
     sendHeartbeat(x)
-  } else if (x.asked(48, known)) {
+  } else if (x.asked(49, known)) {
     writeGrant(x)
   }
 }
 
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(49, !has(config.sites, self))) {
+  if (x.asked(50, !has(config.sites, self))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(50, granted(x) && !state.revoking)) {
+  } else if (x.asked(51, granted(x) && !state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
-  } else if (x.asked(51, state.revoking || size(state.owners) !== 0 && !immediate)) {
+  } else if (x.asked(52, state.revoking || size(state.owners) !== 0 && !immediate)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(52, !state.principal)) {
+  } else if (x.asked(53, !state.principal)) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(53, immediate || same(config.sites, setOf<NodeId>([self])))) {
+  } else if (x.asked(54, immediate || same(config.sites, setOf<NodeId>([self])))) {
     consult(x)
   } else {
-    state.unheard = x.wrote(54, without(config.sites, setOf<NodeId>([self])))
-    x.send(AskStatus$({ kind: 'AskStatus' }), state.unheard)
+    state.unheard = x.wrote(55, without(config.sites, setOf<NodeId>([self])))
+    state.round = x.wrote(56, int(state.round + 1, '215:16'))
+    x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), state.unheard)
     x.arm(answers, config.timeout)
   }
 }
@@ -452,13 +481,13 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
 function onAnswers(x: ManualTicketWork): void {
   const { state } = x
   x.emit(Declined$({ kind: 'Declined', obstacle: SitesSilent$({ kind: 'SitesSilent', sites: state.unheard }) }))
-  state.unheard = x.wrote(55, emptySet<NodeId>())
+  state.unheard = x.wrote(57, emptySet<NodeId>())
 }
 
 function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChecked): void {
   const { state } = x
-  if (!x.asked(56, state.consulting)) return x.refuse(56) // no grant waits
-  state.consulting = x.wrote(57, false)
+  if (!x.asked(58, state.consulting)) return x.refuse(58) // no grant waits
+  state.consulting = x.wrote(59, false)
   if (obstacle !== null) {
     x.emit(Declined$({ kind: 'Declined', obstacle }))
   } else {
@@ -474,29 +503,29 @@ function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChec
 function onCandidacyChanged(x: ManualTicketWork, { willing, principal: actsForSite }: CandidacyChanged): void {
   const { state } = x
   const changed = actsForSite !== state.principal
-  state.principal = x.wrote(58, actsForSite)
-  if (!x.asked(59, granted(x))) return x.refuse(59) // this site does not have the ticket
-  if (x.asked(60, !willing)) {
+  state.principal = x.wrote(60, actsForSite)
+  if (!x.asked(61, granted(x))) return x.refuse(61) // this site does not have the ticket
+  if (x.asked(62, !willing)) {
     revoke(x)
-  } else if (x.asked(61, changed && !state.revoking)) {
+  } else if (x.asked(63, changed && !state.revoking)) {
     writeGrant(x)
   }
 }
 
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
-  if (x.asked(62, granted(x))) {
+  if (x.asked(64, granted(x))) {
     revoke(x)
-    if (x.asked(63, state.revoking)) {
+    if (x.asked(65, state.revoking)) {
       x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
     }
-  } else if (x.asked(64, size(state.owners) === 0)) {
+  } else if (x.asked(66, size(state.owners) === 0)) {
     x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
   } else {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '251:50')]),
+      owners: setOf<NodeId>([min(state.owners, '258:50')]),
       term: state.term,
     }))
   }
@@ -504,11 +533,11 @@ function onRevokeTicket(x: ManualTicketWork): void {
 
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(65, command === 'ToRevoke')) return x.refuse(65) // a manual ticket is not handed over
-  if (x.asked(66, granted(x))) {
+  if (!x.asked(67, command === 'ToRevoke')) return x.refuse(67) // a manual ticket is not handed over
+  if (x.asked(68, granted(x))) {
     revoke(x)
   }
-  if (x.asked(67, !granted(x))) {
+  if (x.asked(69, !granted(x))) {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true, incarnation: 0 }), peer)
   }
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
@@ -517,7 +546,7 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or no stop is known
-  if (!x.asked(68, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(68)
+  if (!x.asked(70, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(70)
   completeRevoke(x)
 }
 
@@ -554,7 +583,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '60:19'), '103:70'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '64:19'), '108:70'))
   }
   if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
@@ -563,7 +592,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
 
 function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '110:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '115:5'))
   beginRequest(x, 'OfHeartbeat')
 }
 
@@ -600,7 +629,7 @@ function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
     writeGrant(x)
   }
   if (x.asked(11, size(state.owners) > 1)) {
-    x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([owner, self])))
+    x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), without(state.owners, setOf<NodeId>([owner, self])))
   }
 }
 
@@ -684,75 +713,77 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 98, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 103, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
-  /* 4 */ { kind: 'if', file, line: 104, column: 8, text: 'size(owners) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 118, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 6 */ { kind: 'assign', file, line: 119, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 7 */ { kind: 'assign', file, line: 120, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 8 */ { kind: 'if', file, line: 128, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 9 */ { kind: 'assign', file, line: 170, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 10 */ { kind: 'if', file, line: 171, column: 8, text: 'not known and not granted()' },
-  /* 11 */ { kind: 'if', file, line: 173, column: 8, text: 'size(owners) > 1' },
-  /* 12 */ { kind: 'assign', file, line: 218, column: 5, text: 'unheard := {}', field: 'unheard' },
-  /* 13 */ { kind: 'assign', file, line: 220, column: 5, text: 'consulting := true', field: 'consulting' },
-  /* 14 */ { kind: 'when', file, line: 261, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 15 */ { kind: 'assign', file, line: 262, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 16 */ { kind: 'if', file, line: 266, column: 8, text: 'config.reports' },
-  /* 17 */ { kind: 'assign', file, line: 273, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 18 */ { kind: 'assign', file, line: 274, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 19 */ { kind: 'if', file, line: 67, column: 8, text: 'config.floating' },
-  /* 20 */ { kind: 'assign', file, line: 68, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 21 */ { kind: 'assign', file, line: 69, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 22 */ { kind: 'if', file, line: 71, column: 8, text: 'granted()' },
-  /* 23 */ { kind: 'if', file, line: 73, column: 8, text: 'owners - { self } != {}' },
-  /* 24 */ { kind: 'when', file, line: 77, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 25 */ { kind: 'assign', file, line: 78, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 26 */ { kind: 'assign', file, line: 81, column: 31, text: 'isUnsure := isOngoing', field: 'isUnsure' },
-  /* 27 */ { kind: 'when', file, line: 83, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
-  /* 28 */ { kind: 'assign', file, line: 84, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 29 */ { kind: 'assign', file, line: 124, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 30 */ { kind: 'if', file, line: 125, column: 8, text: 'retry <= config.retries' },
-  /* 31 */ { kind: 'when', file, line: 136, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
-  /* 32 */ { kind: 'assign', file, line: 137, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 33 */ { kind: 'if', file, line: 138, column: 8, text: 'acked == others()' },
-  /* 34 */ { kind: 'when', file, line: 141, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
-  /* 35 */ { kind: 'assign', file, line: 143, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 36 */ { kind: 'when', file, line: 149, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
-  /* 37 */ { kind: 'when', file, line: 150, column: 10, text: 'granted() or not isUnsure', reason: 'this site\'s cluster may have the ticket' },
-  /* 38 */ { kind: 'when', file, line: 154, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
-  /* 39 */ { kind: 'if', file, line: 160, column: 8, text: 'owner == Some(peer)' },
-  /* 40 */ { kind: 'assign', file, line: 160, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 41 */ { kind: 'when', file, line: 161, column: 10, text: 'peer in unheard', reason: 'no grant waits for this answer' },
-  /* 42 */ { kind: 'assign', file, line: 162, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
-  /* 43 */ { kind: 'when', file, line: 163, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
-  /* 44 */ { kind: 'if', file, line: 165, column: 8, text: 'owners == {}' },
-  /* 45 */ { kind: 'if', file, line: 177, column: 8, text: 'granted()' },
-  /* 46 */ { kind: 'assign', file, line: 189, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 47 */ { kind: 'if', file, line: 191, column: 8, text: 'granted()' },
-  /* 48 */ { kind: 'if', file, line: 191, column: 46, text: 'known' },
-  /* 49 */ { kind: 'if', file, line: 197, column: 8, text: 'not self in config.sites' },
-  /* 50 */ { kind: 'if', file, line: 199, column: 15, text: 'granted() and not revoking' },
-  /* 51 */ { kind: 'if', file, line: 201, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 52 */ { kind: 'if', file, line: 203, column: 15, text: 'not principal' },
-  /* 53 */ { kind: 'if', file, line: 205, column: 15, text: 'immediate or config.sites == { self }' },
-  /* 54 */ { kind: 'assign', file, line: 208, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
-  /* 55 */ { kind: 'assign', file, line: 215, column: 5, text: 'unheard := {}', field: 'unheard' },
-  /* 56 */ { kind: 'when', file, line: 224, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 57 */ { kind: 'assign', file, line: 225, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 58 */ { kind: 'assign', file, line: 239, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 59 */ { kind: 'when', file, line: 240, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
-  /* 60 */ { kind: 'if', file, line: 241, column: 8, text: 'not willing' },
-  /* 61 */ { kind: 'if', file, line: 241, column: 41, text: 'changed and not revoking' },
-  /* 62 */ { kind: 'if', file, line: 245, column: 8, text: 'granted()' },
-  /* 63 */ { kind: 'if', file, line: 247, column: 10, text: 'revoking' },
-  /* 64 */ { kind: 'if', file, line: 248, column: 15, text: 'owners == {}' },
-  /* 65 */ { kind: 'when', file, line: 255, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 66 */ { kind: 'if', file, line: 256, column: 8, text: 'granted()' },
-  /* 67 */ { kind: 'if', file, line: 257, column: 8, text: 'not granted()' },
-  /* 68 */ { kind: 'when', file, line: 269, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
+  /* 0 */ { kind: 'if', file, line: 99, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 103, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 107, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 108, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 109, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 123, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 124, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 125, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 133, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 176, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 177, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 179, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'assign', file, line: 225, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 13 */ { kind: 'assign', file, line: 227, column: 5, text: 'consulting := true', field: 'consulting' },
+  /* 14 */ { kind: 'when', file, line: 268, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 15 */ { kind: 'assign', file, line: 269, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 16 */ { kind: 'if', file, line: 273, column: 8, text: 'config.reports' },
+  /* 17 */ { kind: 'assign', file, line: 280, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 18 */ { kind: 'assign', file, line: 281, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 19 */ { kind: 'if', file, line: 71, column: 8, text: 'config.floating' },
+  /* 20 */ { kind: 'assign', file, line: 72, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 21 */ { kind: 'assign', file, line: 73, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 22 */ { kind: 'if', file, line: 75, column: 8, text: 'granted()' },
+  /* 23 */ { kind: 'if', file, line: 77, column: 8, text: 'owners - { self } != {}' },
+  /* 24 */ { kind: 'assign', file, line: 79, column: 35, text: 'round := round + incarnation', field: 'round' },
+  /* 25 */ { kind: 'when', file, line: 82, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 26 */ { kind: 'assign', file, line: 83, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 27 */ { kind: 'assign', file, line: 86, column: 31, text: 'isUnsure := isOngoing', field: 'isUnsure' },
+  /* 28 */ { kind: 'when', file, line: 88, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
+  /* 29 */ { kind: 'assign', file, line: 89, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 30 */ { kind: 'assign', file, line: 129, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 31 */ { kind: 'if', file, line: 130, column: 8, text: 'retry <= config.retries' },
+  /* 32 */ { kind: 'when', file, line: 141, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
+  /* 33 */ { kind: 'assign', file, line: 142, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 34 */ { kind: 'if', file, line: 143, column: 8, text: 'acked == others()' },
+  /* 35 */ { kind: 'when', file, line: 146, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
+  /* 36 */ { kind: 'assign', file, line: 148, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 37 */ { kind: 'when', file, line: 154, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
+  /* 38 */ { kind: 'when', file, line: 155, column: 10, text: 'granted() or not isUnsure', reason: 'this site\'s cluster may have the ticket' },
+  /* 39 */ { kind: 'when', file, line: 159, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
+  /* 40 */ { kind: 'if', file, line: 165, column: 8, text: 'owner == Some(peer)' },
+  /* 41 */ { kind: 'assign', file, line: 165, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 42 */ { kind: 'when', file, line: 167, column: 10, text: 'peer in unheard and answered in { round, 0 }', reason: 'no grant waits for this answer' },
+  /* 43 */ { kind: 'assign', file, line: 168, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
+  /* 44 */ { kind: 'when', file, line: 169, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
+  /* 45 */ { kind: 'if', file, line: 171, column: 8, text: 'owners == {}' },
+  /* 46 */ { kind: 'if', file, line: 183, column: 8, text: 'granted()' },
+  /* 47 */ { kind: 'assign', file, line: 195, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 48 */ { kind: 'if', file, line: 197, column: 8, text: 'granted()' },
+  /* 49 */ { kind: 'if', file, line: 197, column: 46, text: 'known' },
+  /* 50 */ { kind: 'if', file, line: 203, column: 8, text: 'not self in config.sites' },
+  /* 51 */ { kind: 'if', file, line: 205, column: 15, text: 'granted() and not revoking' },
+  /* 52 */ { kind: 'if', file, line: 207, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 53 */ { kind: 'if', file, line: 209, column: 15, text: 'not principal' },
+  /* 54 */ { kind: 'if', file, line: 211, column: 15, text: 'immediate or config.sites == { self }' },
+  /* 55 */ { kind: 'assign', file, line: 214, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
+  /* 56 */ { kind: 'assign', file, line: 215, column: 7, text: 'round := round + 1', field: 'round' },
+  /* 57 */ { kind: 'assign', file, line: 222, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 58 */ { kind: 'when', file, line: 231, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 59 */ { kind: 'assign', file, line: 232, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 60 */ { kind: 'assign', file, line: 246, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 61 */ { kind: 'when', file, line: 247, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
+  /* 62 */ { kind: 'if', file, line: 248, column: 8, text: 'not willing' },
+  /* 63 */ { kind: 'if', file, line: 248, column: 41, text: 'changed and not revoking' },
+  /* 64 */ { kind: 'if', file, line: 252, column: 8, text: 'granted()' },
+  /* 65 */ { kind: 'if', file, line: 254, column: 10, text: 'revoking' },
+  /* 66 */ { kind: 'if', file, line: 255, column: 15, text: 'owners == {}' },
+  /* 67 */ { kind: 'when', file, line: 262, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 68 */ { kind: 'if', file, line: 263, column: 8, text: 'granted()' },
+  /* 69 */ { kind: 'if', file, line: 264, column: 8, text: 'not granted()' },
+  /* 70 */ { kind: 'when', file, line: 276, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -763,6 +794,7 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
     { name: 'asked', shape: { kind: 'option', of: RequestShape }, durable: false },
     { name: 'acked', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'retry', shape: { kind: 'int' }, durable: false },
+    { name: 'round', shape: { kind: 'int' }, durable: false },
     { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'consulting', shape: { kind: 'bool' }, durable: false },
     { name: 'principal', shape: { kind: 'bool' }, durable: false },
@@ -774,7 +806,8 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
 }
 
 export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
-  hears: GrantFound
+  hears: MemberStarted
+    | GrantFound
     | GrantSought
     | Resume
     | ShutDown
@@ -819,6 +852,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
     ForwardShape,
   ],
   hears: [
+    MemberStartedShape,
     GrantFoundShape,
     GrantSoughtShape,
     ResumeShape,

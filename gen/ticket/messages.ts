@@ -81,8 +81,10 @@ export type Hold = Rec & { readonly site: NodeId; readonly term: number }
 /** What a floating member has promised beyond the times of its file. */
 export type LongPromise = Rec & { readonly length: number; readonly held: Hold | null }
 
-/** Asks a member for its view of the ticket. */
-export type AskStatus = Rec & { readonly kind: 'AskStatus' }
+/**
+ * Asks a member for its view of the ticket. `round` numbers the question for a manual ticket, and `MyIndex` repeats it.
+ */
+export type AskStatus = Rec & { readonly kind: 'AskStatus'; readonly round: number }
 
 /**
  * The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
@@ -97,6 +99,7 @@ export type MyIndex = Rec & {
   readonly vacant: boolean
   readonly lastOwned: number | null
   readonly incarnation: number
+  readonly round: number
 }
 
 /** `lastOwned` is the latest term known to have had an owner. Only members of a registry send it. */
@@ -428,7 +431,12 @@ export const LongPromiseShape: RecordShape = {
   fields: [{ name: 'length', shape: { kind: 'duration' } }, { name: 'held', shape: { kind: 'option', of: HoldShape } }],
 }
 
-export const AskStatusShape: RecordShape = { kind: 'record', name: 'AskStatus', tag: true, fields: [] }
+export const AskStatusShape: RecordShape = {
+  kind: 'record',
+  name: 'AskStatus',
+  tag: true,
+  fields: [{ name: 'round', shape: { kind: 'int' } }],
+}
 
 export const MyIndexShape: RecordShape = {
   kind: 'record',
@@ -441,6 +449,7 @@ export const MyIndexShape: RecordShape = {
     { name: 'vacant', shape: { kind: 'bool' } },
     { name: 'lastOwned', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'incarnation', shape: { kind: 'int' } },
+    { name: 'round', shape: { kind: 'int' } },
   ],
 }
 

@@ -214,7 +214,7 @@ const pendingLease$ = maker<Named>('kind')
 const consent$ = maker<Named>('kind')
 const delay$ = maker<Named>('kind')
 const commit$ = maker<Named>('kind')
-const AskStatus$ = maker<AskStatus>('kind')
+const AskStatus$ = maker<AskStatus>('kind', 'round')
 const NoQuorum$ = maker<Obstacle>('kind')
 const Declined$ = maker<Declined>('kind', 'obstacle')
 const Idle$ = maker<Result>('kind')
@@ -223,7 +223,7 @@ const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
 const Revoking$ = maker<Result>('kind')
 const NoTaker$ = maker<Obstacle>('kind')
 const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation', 'round')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const Renewing$ = maker<Renewing>('kind')
 const Pending$ = maker<Result>('kind')
@@ -877,7 +877,7 @@ function onCandidacyChanged(
   const { config, self, state } = x
   const wasSilent = isSilent(x)
   if (x.asked(250, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
-    x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
+    x.send(AskStatus$({ kind: 'AskStatus', round: 0 }), state.leader ?? self)
   }
   state.offer = x.wrote(251, newOffer)
   state.value = x.wrote(252, bid)
@@ -1179,6 +1179,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
         ? state.lastOwned
         : null,
       incarnation: ownIncarnation(x),
+      round: 0,
     }),
     peer,
   )
@@ -1247,7 +1248,7 @@ function onInquiry(x: TicketWork): void {
   const { config } = x
   // the ticket is known to be in use, or this member does not act for its site
   if (!x.asked(308, isIdle(x) && !isSilent(x))) return x.refuse(308)
-  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  x.send(AskStatus$({ kind: 'AskStatus', round: 0 }), others(x))
   x.arm(
     inquiry,
     delay(
@@ -1859,7 +1860,7 @@ function onStart(x: TicketWork): void {
     x.arm(retryTimeout, config.timeout)
     inquireLater(x)
   }
-  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  x.send(AskStatus$({ kind: 'AskStatus', round: 0 }), others(x))
 }
 
 function onRetryTimeoutInInit(x: TicketWork): void {
@@ -1869,7 +1870,7 @@ function onRetryTimeoutInInit(x: TicketWork): void {
   } else if (x.asked(419, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
   } else if (x.asked(420, config.floating && state.committed < 0)) {
-    x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+    x.send(AskStatus$({ kind: 'AskStatus', round: 0 }), others(x))
     x.arm(retryTimeout, config.renewalFreq)
   } else {
     retransmit(x)
@@ -1991,7 +1992,7 @@ function joinProtocol(x: TicketWork): void {
       ),
     )
   }
-  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  x.send(AskStatus$({ kind: 'AskStatus', round: 0 }), others(x))
   x.arm(retryTimeout, config.timeout)
   inquireLater(x)
   const it = state.held

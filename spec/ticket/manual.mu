@@ -5,13 +5,15 @@
 /// the site eligible, and the site writes the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
 /// and sends `Revoke`.
 ///
-/// A site answers only once its member has looked for the grant in its cluster, which `ManualForgotten` checks.
+/// A site answers only once its member has looked for the grant in its cluster, which `ManualForgotten` checks. It does not answer
+/// while it waits for answers itself, so at most one of two simultaneous grants succeeds (`ManualGrantedTwice`).
 /// With `--immediate` a site asks no other. The machine reports the two owners that this can cause with `SeveralOwners`.
 /// `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
 
 use ticket/messages: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
   GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
   SiteReported, GrantFound, GrantSought, Resume, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
+use ticket/members/signals: MemberStarted
 
 /// This member knows of more than one site that claims the ticket.
 signal SeveralOwners(owners: set<Node>)
@@ -44,6 +46,8 @@ machine ManualTicket {
     asked: Request? = None
     acked: set<Node> = {}
     retry: int = 0
+    /// Each grant asks with a new number, because an answer to an earlier question may be older than the other site's own grant.
+    round: int = 1
     /// A grant waits for the answers of these sites, and then for `EligibilityChecked`.
     unheard: set<Node> = {}
     consulting: bool = false
@@ -69,9 +73,10 @@ machine ManualTicket {
       revoking := false
     }
     if granted() { serve() }
-    send AskStatus to others()
+    send AskStatus(round) to others()
     if owners - { self } != {} { arm silence }
   }
+  on MemberStarted(incarnation) { round := round + incarnation }
   /// The ticket was already granted in the site's CIB when the member started.
   on GrantFound(term: theirs) {
     when not granted() else "it knows"
@@ -145,20 +150,21 @@ machine ManualTicket {
 
   // ---------------------------------------------------------------- the others
 
-  on AskStatus from peer {
+  on AskStatus(round: theirs) from peer {
     when unheard == {} and not consulting else "this site may be about to have the ticket"
     when granted() or not isUnsure else "this site's cluster may have the ticket"
-    send MyIndex(leader: leader(), term: term, validFor: 0s) to peer
+    send MyIndex(leader: leader(), term: term, validFor: 0s, round: theirs) to peer
   }
   on silence {
     when owners - { self } != {} else "no other site is believed to own the ticket"
-    send AskStatus to owners - { self }
+    send AskStatus(round) to owners - { self }
     arm silence
   }
   /// A member believes only a site's report about itself.
-  on MyIndex(leader: owner, term: theirs) from peer {
+  on MyIndex(leader: owner, term: theirs, round: answered) from peer {
     if owner == Some(peer) { follow(peer, theirs) } else { owners := owners - { peer } }
-    when peer in unheard else "no grant waits for this answer"
+    // boothd repeats no number.
+    when peer in unheard and answered in { round, 0 } else "no grant waits for this answer"
     unheard := if owners == {} then unheard - { peer } else {}
     when unheard == {} else "another site may have the ticket"
     cancel answers
@@ -170,7 +176,7 @@ machine ManualTicket {
     term := max(term, theirs)
     if not known and not granted() { writeGrant() }
     // This member may have missed the revoke at one of the owners.
-    if size(owners) > 1 { send AskStatus to owners - { owner, self } }
+    if size(owners) > 1 { send AskStatus(round) to owners - { owner, self } }
   }
   on Heartbeat(term: theirs) from peer {
     follow(peer, theirs)
@@ -206,7 +212,8 @@ machine ManualTicket {
       consult()
     } else {
       unheard := config.sites - { self }
-      send AskStatus to unheard
+      round := round + 1
+      send AskStatus(round) to unheard
       arm answers
     }
   }

@@ -52,8 +52,8 @@ type LongPromise = { length: duration, held: Hold? }
 fn beyond(usual: duration, length: duration, held: Hold?): LongPromise? =
   if held != None or length > usual then Some(LongPromise(length: length, held: held)) else None
 
-/// Asks a member for its view of the ticket.
-message AskStatus
+/// Asks a member for its view of the ticket. `round` numbers the question for a manual ticket, and `MyIndex` repeats it.
+message AskStatus(round: int = 0)
 /// The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
 /// lost its owner, and is not revoked. `lastOwned` is the latest term known to have had an owner; it is sent only for a vacant ticket,
 /// by a member with the setting `inquires`.
@@ -63,7 +63,8 @@ message MyIndex(
   validFor: duration,
   vacant: bool = false,
   lastOwned: int? = None,
-  incarnation: int = 0
+  incarnation: int = 0,
+  round: int = 0
 )
 /// `lastOwned` is the latest term known to have had an owner. Only members of a registry send it.
 message RequestVote(term: int, reason: Reason, lastOwned: int? = None)

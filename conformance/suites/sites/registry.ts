@@ -116,6 +116,14 @@ async function manualWiped(sites: Sites): Promise<void> {
   await b.signal('muster', 'CONT')
   await sites.until('the owner finds its grant', async () => (await sites.status(b))?.granted)
   await sites.runsAt([b])
+
+  sites.note('two operators grant the ticket at once')
+  await sites.succeeds(b, 'revoke')
+  const grants = await Promise.all([a, b].map(site => sites.ticket(site, 'grant')))
+  const winners = [a, b].filter((_, i) => grants[i]?.ok)
+  sites.expect(`at most one succeeds: ${grants.map(one => one.output).join(' ')}`, winners.length < 2)
+  if (winners.length === 0) await sites.succeeds(a, 'grant')
+  await sites.runsAt([winners[0] ?? a])
 }
 
 type Fault = (sites: Sites, host: Host) => Promise<() => Promise<unknown>>

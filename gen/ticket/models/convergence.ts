@@ -90,7 +90,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
   hash: $hashes['ticket/models/convergence.BoothdUpdates'],
-  imports: '617fc7879383fda9',
+  imports: '385c65a29afdd094',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -106,7 +106,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   name: 'Rival',
   module: 'ticket/models/latency',
   hash: $hashes['ticket/models/latency.Rival'],
-  imports: '6a2c7d3f25893f05',
+  imports: 'c75c1ab207c612c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

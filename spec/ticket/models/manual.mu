@@ -4,6 +4,8 @@
 use ticket/manual: ManualTicket
 use ticket/candidacy: Candidacy, Partition
 use ticket/forwarder: Forwarder
+use ticket/members/lists: MemberSettings
+use ticket/members/signals: MemberStarted
 use ticket/messages: GrantTicket, RevokeTicket, SiteReported, SiteStatus
 use ticket/models/sites: FirstGrant
 use ticket/site-status: ClusterGrant, ClusterSurvey, ClusterSurveyed, SiteSurvey
@@ -27,7 +29,7 @@ model ManualMoves {
   begins granted: forall n in nodes: n.owners == { 1 } and 1.acked == { 2 }
   always oneOwner: not (1 in 1.owners and 2 in 2.owners)
   sometimes moves: 2 in 2.owners
-  expect holds, distinct 264_981
+  expect holds, distinct 315_843
 }
 
 /// Either site is killed, which may lose any message to or from it.
@@ -37,16 +39,44 @@ model ManualMovesKilled of ManualMoves {
     timers early <= 0
     kills <= 1
   }
-  expect holds, distinct 29_448
+  expect holds, distinct 31_290
 }
 
-/// After the revoke, operators grant the ticket at both sites before either has heard of the other. boothd allows this too.
+/// After the revoke, operators grant the ticket at both sites at any time, while answers to earlier questions are still on their way.
 model ManualGrantedTwice of ManualMoves {
   world {
     links datagram, lossy <= 0, duplicating <= 0
     operator GrantTicket(immediate in { false }) at any node <= 2
   }
-  expect violated oneOwner
+  sometimes returns: 1.round > 1 and 1 in 1.owners
+  expect holds, distinct 123_973
+}
+
+/// Gives each process of a member its own number, as the daemon does.
+machine Incarnations {
+  durable {
+    starts: int = 0
+  }
+  on start {
+    starts := starts + 1
+    emit MemberStarted(MemberSettings(members: {}, expire: 0s, acquireAfter: 0s), incarnation: 10 * starts)
+  }
+}
+
+stack RestartedSite = ManualTicket, Candidacy, Incarnations
+
+/// A member is killed during a grant, and the operator repeats the grant at its successor, while another grants the ticket elsewhere.
+model ManualGrantedAgain {
+  nodes sites: 2 of RestartedSite { ManualTicket { sites: { 1, 2 }, retries: 0 } }
+  world {
+    links datagram
+    timers early <= 0
+    kills <= 1
+    operator GrantTicket(immediate in { false }) at any node <= 3
+  }
+  always oneOwner: not (1 in 1.owners and 2 in 2.owners)
+  sometimes granted: 1.starts == 2 and 1 in 1.owners
+  expect holds, distinct 138_254
 }
 
 stack SurveyedSite = ManualTicket, Candidacy, Forwarder, SiteSurvey
@@ -73,5 +103,5 @@ model ManualForgotten {
   always oneOwner: 1 not in 1.owners
   sometimes hearsOfSecond: 1.unheard == { 3 }
   sometimes learns: 1.owners == { 3 }
-  expect holds, distinct 193_260
+  expect holds, distinct 401_001
 }

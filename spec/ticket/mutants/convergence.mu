@@ -7,7 +7,7 @@ use ticket/cib-writer: TicketWriter
 use ticket/manual: ManualTicket
 use ticket/site-status: SiteSurvey
 use ticket/models/grant-search: FloatingStart, GrantSearch, GrantTakeOver, RevokedGrantSearch
-use ticket/models/manual: ManualForgotten
+use ticket/models/manual: ManualForgotten, ManualGrantedAgain, ManualGrantedTwice
 use ticket/models/site-outages: OutageInMaintenance, OutageMemberRestarts, OutageSiteShutDown, OutageAfterReboot,
   OutageEverywhere
 use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedGrant, ConvergesAfterSiteMissedGrant,
@@ -102,6 +102,18 @@ mutant SearchEndsWithQuorum of SiteSurvey on GrantSearch {
 /// A member without state denies a manual grant before it has read its cluster.
 mutant DeniesUnreadGrant of ManualTicket on ManualForgotten {
   change `granted() or not isUnsure` to `true`
+  caught by oneOwner
+}
+
+/// A manual grant counts an answer that the other site gave before its own grant.
+mutant CountsEarlierAnswer of ManualTicket on ManualGrantedTwice {
+  change `peer in unheard and answered in { round, 0 }` to `peer in unheard`
+  caught by oneOwner
+}
+
+/// A restarted member takes an answer to its predecessor for its own.
+mutant RepeatsPredecessorsRound of ManualTicket on ManualGrantedAgain {
+  change `round := round + incarnation` to ``
   caught by oneOwner
 }
 

@@ -7,11 +7,13 @@ use ticket/models/scripted: ScriptedManual
 use ticket/scenarios/election-rules: ack, beat, grants
 
 scenario "a manual grant lasts through a restart, until a revoke has seen the stop" on ScriptedManual {
-  expect sent(AskStatus) == [AskStatus] and sent(Heartbeat) == []
+  expect sent(AskStatus) == [AskStatus(round: 1)] and sent(Heartbeat) == []
   run RevokeTicket at 1
   expect emitted(Answered) == [Answered(Idle)]
   run GrantTicket(immediate: false) at 1
-  forge MyIndex(None, 0, 0s) from 2 to 1
+  expect sent(AskStatus) == [AskStatus(round: 2)]
+  forge MyIndex(None, 0, 0s, round: 2) from 2 to 1
+  forge MyIndex(None, 0, 0s, round: 1) from 3 to 1
   settle for 6s
   expect emitted(Declined) == [Declined(SitesSilent({ 3 }))]
   run GrantTicket(immediate: false) at 1

@@ -15,7 +15,18 @@ const incarnation = fc.nat()
 const command = fc.constantFrom('ToRevoke', 'ToRelease', 'ToEndHold')
 const progress = fc.constantFrom('Accepted', 'Completed', 'NotOwner', 'Unwanted')
 const messages = fc.oneof(
-  fc.record({ kind: fc.constantFrom('AskStatus', 'AskStatement') }),
+  fc.record({ kind: fc.constant('AskStatement') }),
+  fc.record({ kind: fc.constant('AskStatus'), round: term }),
+  fc.record({
+    kind: fc.constant('MyIndex'),
+    leader,
+    term,
+    validFor,
+    vacant: fc.constant(false),
+    lastOwned: fc.constant(null),
+    incarnation,
+    round: term,
+  }),
   fc.record({
     kind: fc.constant('MyIndex'),
     leader,
@@ -24,6 +35,7 @@ const messages = fc.oneof(
     vacant: fc.boolean(),
     lastOwned: fc.constant(null),
     incarnation,
+    round: fc.constant(0),
   }),
   fc.record({
     kind: fc.constant('MyIndex'),
@@ -33,6 +45,7 @@ const messages = fc.oneof(
     vacant: fc.boolean(),
     lastOwned: term,
     incarnation,
+    round: fc.constant(0),
   }),
   fc.record({ kind: fc.constant('Forward'), command, term }),
   fc.record({ kind: fc.constant('Forwarded'), command, progress }),

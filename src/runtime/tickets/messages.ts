@@ -23,6 +23,8 @@ const blank = 'Blnk'
 const [hold, free, blankHold] = ['Hold', 'Free', 'BHld']
 /** The reason of a MyIndex that has `lastOwned` in place of the validity. Earlier releases ignore that, since it names no leader. */
 const wasOwned = 'Ownd'
+/** The reason of a MyIndex that has `round` in place of `vacant`. It answers only a question that had a round. */
+const numbered = 'Rond'
 /** Added to `lastOwned`, which begins at -1, since 0 means that it is absent. */
 const ownedOffset = 2
 
@@ -60,6 +62,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
       (kind === 'MyIndex'
         ? { reason: wasOwned, validFor: Math.min(noOne, fields.lastOwned) }
         : { options: Math.min(noOne, fields.lastOwned + ownedOffset) })),
+    ...(kind === 'MyIndex' && (fields.round ? { reason: numbered } : { options: Number(fields.vacant ?? 0) })),
     ...(fields.holds === true && { reason: fields.blank ? blankHold : hold }),
     ...(fields.holds === false && kind === 'Heartbeat' && { reason: free }),
     ...(fields.incarnation ? { result: codeOf(Number(fields.incarnation)) } : {}),
@@ -107,10 +110,11 @@ export function fromDatagram(
     case 'Unlisted':
       return rec({ kind: 'Unlisted' })
     case 'AskStatus':
-      return rec({ kind: result === compare ? 'AskStatement' : 'AskStatus' })
+      return result === compare ? rec({ kind: 'AskStatement' }) : rec({ kind: 'AskStatus', round: options })
     case 'MyIndex': {
       const known = reason === wasOwned ? { validFor: 0, lastOwned: valid } : { validFor, lastOwned: null }
-      return rec({ kind: 'MyIndex', leader, term, vacant: options === 1, ...known, incarnation })
+      const round = reason === numbered ? options : 0
+      return rec({ kind: 'MyIndex', leader, term, vacant: round === 0 && options === 1, ...known, incarnation, round })
     }
     case 'RequestVote': {
       const lastOwned = options === 0 ? null : options - ownedOffset
