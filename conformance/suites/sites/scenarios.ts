@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../../lab/hosts/host.ts'
 import { anyNode } from './any-node.ts'
 import { outageScenarios } from './outages.ts'
+import { pacemakerMembers } from './pacemaker-members.ts'
 import { documented } from './page.ts'
 import { registryScenarios } from './registry.ts'
 import { rollingUpgrades } from './rolling-upgrade.ts'
@@ -139,6 +140,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   any_node: anyNode,
   ...registryScenarios,
   ...outageScenarios,
+  ...pacemakerMembers,
   ...rollingUpgrades,
   shutdown: { play: shutdown, ...slowly },
   revoke: { play: revoke, ...slowly },
