@@ -23,7 +23,7 @@ async function resume(name: string, ...flags: readonly string[]): Promise<{ read
   return JSON.parse(stdout).models[0]
 }
 
-test.each(['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', '0.5.0', '0.6.0', '0.7.0', 'parts'])(
+test.each(['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', '0.5.0', '0.6.0', '0.7.0', '0.8.0', 'parts'])(
   'a search resumes from %s.checkpoint, and ends with the counts of a whole one',
   async name => {
     // A search that started again would stop at once here.

@@ -27,7 +27,7 @@ import { updateImports } from './testing/imports.ts'
 
 // conformance/corpus/README.md describes what had happened in each of these clusters.
 const data = unpack(
-  ...['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', '0.5.0', '0.6.0', '0.7.0'].map(one => `releases/${one}`),
+  ...['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', '0.5.0', '0.6.0', '0.7.0', '0.8.0'].map(one => `releases/${one}`),
 )
 afterAll(data.remove)
 const at = (...names: readonly string[]): string => path.join(data.folder, ...names)
@@ -160,6 +160,7 @@ describe.each([
   { release: '0.5.0', until: 1_798_831_109_320.1, bytes: 36_471 },
   { release: '0.6.0', until: 1798943595579.4, bytes: 42542 },
   { release: '0.7.0', until: 1799124231085.1, bytes: 45052 },
+  { release: '0.8.0', until: 1799515473186.3, bytes: 44917 },
 ])('the state folders of $release', ({ release, until, bytes }) => {
   test.each([
     { id: 1, epochs: [5, 4, 3, 2, 1], rack: '9' },
