@@ -73,6 +73,11 @@ export function isQuorate(machine: Machine): boolean {
   return host !== undefined && quorumInfo(host.node, host.state())?.quorate === true
 }
 
+/** Whether the node has quorum, but may neither act nor fence, because an absent node may have a newer CIB. */
+export function waitsForCib(machine: Machine): boolean {
+  return isQuorate(machine) && replicatorAt(machine)?.ringVerdict.hasNewest === false
+}
+
 /** Whether the node has no transition in progress. */
 export function isSettled(machine: Machine): boolean {
   const controller = controllerAt(machine)

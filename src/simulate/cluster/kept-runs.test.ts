@@ -14,7 +14,14 @@ async function replay(
   more: Pick<Trial, 'predict'> = {},
 ): Promise<Run & { log: string }> {
   const kept = keptRun(name)
-  const trial = { spec, setup: kept.setup, facts: kept.setup.sites.map(factsOf), seed: kept.seed, ...more }
+  const trial = {
+    spec,
+    setup: kept.setup,
+    facts: kept.setup.sites.map(factsOf),
+    seed: kept.seed,
+    timing: kept.timing,
+    ...more,
+  }
   const lines: string[] = []
   const run = await runSchedule(trial, kept[schedule], line => lines.push(line))
   return { ...run, log: lines.join('\n') }
@@ -205,4 +212,17 @@ test('a dead resource is probed when its failure expires in maintenance, so that
   expect((await play(trial)).property).toBeUndefined()
   const forgetful = await mutant('Controller', 'applyCleanup(host, CleanupRequest(refresh: false), Some({ name }))', '')
   expect((await play({ ...trial, spec: forgetful })).property).toBe('honestStatus')
+})
+
+test('a node that waits for a newer CIB is not expected to fence the paused host of a ticket', async () => {
+  const { violation, excused, log } = await replay('paused-beside-waiting', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(excused).toBeGreaterThan(0)
+  expect(log).toMatch(/a1: This partition waits for a2.*b2: \[shop-till is active\]/s)
+})
+
+test('a node that lost power before its disk took the CIB counts as one without state', async () => {
+  const { violation, log } = await replay('never-saved', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/standby=false of a2 on a1 fails: This partition waits for a2/)
 })

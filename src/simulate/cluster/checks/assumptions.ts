@@ -1,6 +1,6 @@
 import type { WriteTicket } from '../../../../gen/ticket/messages.ts'
 import { renewalOf, type TicketConf } from '../../../formats/booth/tickets.ts'
-import { hasGrant, inMaintenance, isQuorate, ticketAt, wantsToFence } from '../daemon-state.ts'
+import { hasGrant, inMaintenance, isQuorate, ticketAt, waitsForCib, wantsToFence } from '../daemon-state.ts'
 import { votersAt } from '../registry-files.ts'
 import { type Fault, isFencingFault } from '../schedule.ts'
 import { reachDevices } from '../setup.ts'
@@ -174,8 +174,9 @@ function isUnsettled(world: World, site: Site): boolean {
 }
 
 function canBeFenced(world: World, site: Site): boolean {
-  const quorate = site.machines.filter(one => isRunning(one, 'node') && isQuorate(one))
-  return !isUnsettled(world, site) && !faultsAt(world, site).some(isFencingFault) && reachDevices(site, quorate)
+  // `recovers` checks that a wait for the CIB has a reason.
+  const fencers = site.machines.filter(one => isRunning(one, 'node') && isQuorate(one) && !waitsForCib(one))
+  return !isUnsettled(world, site) && !faultsAt(world, site).some(isFencingFault) && reachDevices(site, fencers)
 }
 
 function canBeCleared(world: World, machine: Machine): boolean {

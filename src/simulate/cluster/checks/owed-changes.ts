@@ -26,6 +26,8 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
   const founders = new Map<Site, InForce['ring']>()
   // A folder that has never had the CIB cannot be told from one that was lost.
   const [witnesses, forgetful] = [new WeakSet<Process>(), new Set(world.machines)]
+  /** The daemons that have got their first CIB on a sick disk. */
+  const unsaved = new WeakSet<Process>()
 
   function excuse(site: Site, why: string): void {
     if (excused.has(site)) return
@@ -45,13 +47,15 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     const { machine } = process
     const cib = clusterAt(machine)?.cib
     witnesses.add(process)
-    forgetful.delete(machine)
+    const isSick = hadFault(world, machine, diskKinds, 0)
+    if (forgetful.delete(machine) && isSick) unsaved.add(process)
+    if (!isSick) unsaved.delete(process)
     if (revision.epoch === 0 && revision.ring.seq === ring.seq) {
       if (copies.has(site) || !same(founders.get(site) ?? ring, ring))
         excuse(site, 'a ring of empty folders has founded a second cluster')
       founders.set(site, ring)
     }
-    if (!hadFault(world, machine, diskKinds, 0)) copies.get(site)?.add(machine)
+    if (!isSick) copies.get(site)?.add(machine)
     const apart = site.machines.filter(one => one.on && !membersAt(machine)?.has(one.nodeid))
     const onlyIsolates = site.unfences || apart.some(isIsolated)
     if (cib && apart.length > 0 && hasDisjointQuorums(site) && (!isFencingEnabled(cib) || onlyIsolates))
@@ -69,6 +73,9 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
       return signal => {
         if (forcing.includes((signal as Announce).word.kind)) excuse(site, 'the operator has forced the ring to act')
       }
+    },
+    exited: process => {
+      if (unsaved.has(process) && hadFault(world, process.machine, diskKinds, 0)) forgetful.add(process.machine)
     },
     startsEmpty: machine => void forgetful.add(machine),
     stateLost: (machine, unit, how) => {

@@ -13,6 +13,7 @@ import {
   membersAt,
   replicatorAt,
   ticketAt,
+  waitsForCib,
 } from '../daemon-state.ts'
 import { keptDown } from '../daemons.ts'
 import { isDrawn } from '../layouts.ts'
@@ -125,10 +126,6 @@ function overrideEndlessWait(world: World, { oracle, operator }: Witnesses): voi
   if (!absent.every(one => one.retired || one.isTurnedAway)) return
   for (const one of absent.filter(one => one.retired)) setPower(world, one, false)
   operator.overrideWait(waiting)
-}
-
-function waitsForCib(machine: Machine): boolean {
-  return isQuorate(machine) && replicatorAt(machine)?.ringVerdict.hasNewest === false
 }
 
 /** A site must recover despite the remaining faults if it has quorum and can fence each node. */

@@ -8,6 +8,8 @@ import type { Scheduled } from '../variants.ts'
 /** What a seed once drew: the set-up, and its whole schedule, the shrunk one or both. `seed` still determines the timing. */
 export interface KeptRun {
   readonly seed: number
+  /** A variant of the seed has its own timing. */
+  readonly timing?: number
   readonly setup: Setup
   readonly records?: boolean
   readonly drawn?: readonly Fault[]
@@ -22,6 +24,6 @@ export function keptRun(name: string): KeptRun {
 
 /** A kept run with its whole schedule, if it has that. Unlike a seed, it stays the same when the draws change. */
 export function keptTrial(name: string, spec: Spec): Scheduled {
-  const { seed, setup, records = false, drawn, shrunk = [] } = keptRun(name)
-  return { spec, setup, facts: setup.sites.map(factsOf), seed, records, faults: drawn ?? shrunk }
+  const { seed, timing = seed, setup, records = false, drawn, shrunk = [] } = keptRun(name)
+  return { spec, setup, facts: setup.sites.map(factsOf), seed, timing, records, faults: drawn ?? shrunk }
 }
