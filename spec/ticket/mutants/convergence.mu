@@ -47,7 +47,7 @@ mutant AsksOnlyAtStart of Ticket on ConvergesAfterSiteCutOff {
 
 /// A member that has missed the revoke of a manual ticket never asks the owner.
 mutant NeverAsksOwner of ManualTicket on ConvergesManual {
-  change `send AskStatus to owners - { self }` to ``
+  change `send AskStatus(round) to owners - { self }` to ``
   caught by agreed
 }
 
