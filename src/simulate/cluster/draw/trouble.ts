@@ -24,9 +24,11 @@ export function withTrouble(r: Random, setup: Setup): Setup {
   )
   const withPolicy = ({ attributes }: Tag): Tag =>
     tag('op', { ...attributes, ...(r.chance(0.6) && { 'on-fail': r.pick(policies[String(attributes.name)] ?? []) }) })
+  const lacking = (operations: readonly Tag[]): Tag[] =>
+    added.filter(one => operations.every(({ attributes }) => attributes.id !== one.attributes.id))
   const rewritten = ({ name, attributes, children }: Tag, parent?: unknown): Tag =>
     name === 'operations' && parent === troubled
-      ? tag(name, attributes, [...children, ...added].map(withPolicy))
+      ? tag(name, attributes, [...children, ...lacking(children)].map(withPolicy))
       : tag(
           name,
           attributes,
