@@ -37,7 +37,7 @@ describe('a machine that queries the remaining time of a timer', () => {
     host.start()
     host.deliver(2, rec({ kind: 'Heartbeat', term: 0, validFor: 5000, round: 0, incarnation: 0, holds: null }))
     clock.run(clock.now() + 1500)
-    host.deliver(2, rec({ kind: 'AskStatus' }))
+    host.deliver(2, rec({ kind: 'AskStatus', round: 0 }))
     expect(sent.at(-1)).toMatchObject({ kind: 'MyIndex', leader: 2, validFor: 3500 })
     expect(lines.at(-1)).toContain('"left":[{"machine":"Ticket","timer":{"kind":"expires"},"ms":3500}]')
     const [header, ...events] = lines.map(line => JSON.parse(line))
