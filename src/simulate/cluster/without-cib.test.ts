@@ -13,9 +13,9 @@ test('a site whose folder is damaged while it is cut off still gives up its tick
   expect(log).toMatch(/a1: this node has no CIB.*a1: \[shop is no longer active.*b1: \[shop is active/s)
 })
 
-test('if it waited for a CIB, its service would run at both sites', async () => {
+test('if it waited for a CIB, its service would outlive the lease', async () => {
   const waits = await mutant('Inheritance', 'if hasPeers { arm cibSearch } else { beginStops() }', '')
-  expect((await play(keptTrial('site-without-cib', waits))).property).toBe('once')
+  expect((await play(keptTrial('site-without-cib', waits))).property).toBe('stopsWithoutTicket')
 })
 
 const service = id => `<primitive id="${id}" class="ocf" provider="test" type="Service"/>`

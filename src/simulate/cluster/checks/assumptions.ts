@@ -2,9 +2,19 @@ import type { WriteTicket } from '../../../../gen/ticket/messages.ts'
 import { renewalOf, type TicketConf } from '../../../formats/booth/tickets.ts'
 import { hasGrant, inMaintenance, isQuorate, ticketAt, waitsForCib, wantsToFence } from '../daemon-state.ts'
 import { votersAt } from '../registry-files.ts'
-import { type Fault, isFencingFault } from '../schedule.ts'
+import { delayKinds, type Fault, isFencingFault } from '../schedule.ts'
 import { reachDevices } from '../setup.ts'
-import { connected, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from '../world.ts'
+import {
+  connected,
+  hadFault,
+  isRunning,
+  type Machine,
+  memberOf,
+  type RunningAgent,
+  type Site,
+  violate,
+  type World,
+} from '../world.ts'
 
 /**
  * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within the time that its CIB
@@ -75,6 +85,19 @@ export function watchAssumptions(world: World): Assumptions {
   const isUnaware = watchPauses(pauses, ({ stoodStill }) => stoodStill.monotonic - stoodStill.suspended)
   const isBlind = watchPauses(pauses, ({ stoodStill }) => stoodStill.wall)
 
+  /** An overlap with the other site may be excused, but no resource may outlive the lease if nothing hinders its stop. */
+  function checkStop(machine: Machine): void {
+    const site = machine.site as Site
+    const leaseEnd = leaseEnds.get(site)
+    if (!leaseEnd || now() - Math.max(leaseEnd, recordOf(machine).disruptedAt) < clearingTime || isUnaware(site)) return
+    if (site.machines.some(one => hadFault(world, one, delayKinds, clearingTime))) return
+    for (const [name, role] of booth?.dependents ?? []) {
+      const instance = machine.resources.get(name)
+      if (instance && (role === 'Started' || instance.promoted))
+        violate(world, 'stopsWithoutTicket', `${machine.name} still has ${name}, although its site's lease has ended`)
+    }
+  }
+
   world.observers.push({
     role: (machine, resource, _, active) => {
       if (active && booth.dependents.has(resource)) recordOf(machine).activatedAt = now()
@@ -109,6 +132,7 @@ export function watchAssumptions(world: World): Assumptions {
           if (leaseEnds.get(site) && !canRenew(site)) record.renewalFailedAt = now()
           if (links !== record.links || !canBeCleared(world, machine)) record.disruptedAt = now()
           if (now() - record.disruptedAt >= clearingTime) record.clearableAt = now()
+          checkStop(machine)
           if (!canBeFenced(world, site) || now() - record.changedAt < clearingTime) record.obstructedAt = now()
           if (links !== record.links) record.changedAt = now()
           record.links = links
