@@ -5,7 +5,8 @@ import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import { childrenOf, type Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../../policy/input.ts'
-import type { SiteSetup } from './setup.ts'
+import { needOf, stopTimes } from '../../policy/stop-time/stop-time.ts'
+import { membershipTime, type SiteSetup } from './setup.ts'
 
 /** The facts that the simulation extracts from a CIB. */
 export interface CibFacts {
@@ -15,6 +16,8 @@ export interface CibFacts {
   /** The names of the fence devices. */
   readonly devices: readonly string[]
   readonly tickets: readonly string[]
+  /** The longest time that the site needs to stop the resources of a ticket, in milliseconds. */
+  readonly stopTime: number
   /** Nodes have to unfence themselves before they start anything. */
   readonly unfences: boolean
   readonly noQuorumPolicy: string
@@ -39,7 +42,8 @@ interface Primitive {
 
 export function factsOf(site: SiteSetup): CibFacts {
   const root = readCib(site.cib, 'CIB').root as Element
-  const { cib } = inputOf(root, 0)
+  const input = inputOf(root, 0)
+  const { cib } = input
   const entries = cib.resources.items
   const primitives = new Map<string, Primitive>()
   for (const entry of entries) {
@@ -69,7 +73,9 @@ export function factsOf(site: SiteSetup): CibFacts {
   const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
   const noQuorumPolicy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'
   const devices = entries.flatMap(one => (one.class === 'stonith' ? [one.name] : []))
-  return { root, unfences, noQuorumPolicy, primitives, devices, tickets: [...tickets], longestInterval }
+  const times = stopTimes(input, { ringMs: membershipTime(site), isPacemaker: false })
+  const stopTime = Math.max(0, ...times.values().map(one => needOf(one).time))
+  return { root, unfences, noQuorumPolicy, primitives, devices, tickets: [...tickets], stopTime, longestInterval }
 }
 
 function parametersIn(element: Element, primitive: string): string[] {

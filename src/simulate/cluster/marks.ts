@@ -25,6 +25,8 @@ export function createMarks(world: World, submit: Submit): Marks {
   /** The epochs on which a conditional edit was accepted. */
   const spent = new Set<string>()
   let count = 0
+  // An epoch may be lost with a state folder, and is then free again. `neverMissed` checks whether that loss was avoidable.
+  world.observers.push({ stateLost: (_, unit) => unit === 'node' && spent.clear() })
 
   function setAttribute({ subject, amount }: Fault, machine: Machine): void {
     const target = machine.site?.machines.find(one => one.name === subject)

@@ -58,6 +58,15 @@ test('a node with a damaged state file rejoins unaided', async () => {
   expect(log).toMatch(/kept_2\.damaged.*a2: formed ring \S+ with 1 2/s)
 })
 
+test('an epoch that is lost with its only copy can be edited again', async () => {
+  const edit = (at: number): Fault => ({ at, kind: 'conditional-edit', on: ['a1'], ms: 0 })
+  const away: Fault = { at: 10_000, kind: 'sigterm', unit: 'node', on: ['a2'], ms: 20_000 }
+  const restored: Fault = { at: 25_000, kind: 'state-stale', unit: 'node', on: ['a1'], amount: 10, ms: 500 }
+  const { violation, log } = await play(pair(), away, edit(20_000), restored, edit(50_000))
+  expect(violation).toBeUndefined()
+  expect(log.match(/at epoch 0 on a1: \{"done":true/g)).toHaveLength(2)
+})
+
 test('a cleanup during the first run of a monitor does not block the transition', async () => {
   const slow: Fault = { at: 0, kind: 'agent-slow', action: 'monitor', subject: 'address', on: ['a1', 'a2'], ms: 6000 }
   const cleanup: Fault = { at: 6000, kind: 'cleanup', subject: 'address', on: ['a1'], ms: 0 }

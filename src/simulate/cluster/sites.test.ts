@@ -1,15 +1,21 @@
 import { expect, test } from 'vitest'
 import { runSchedule } from './run.ts'
+import { namesIn } from './setup.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
+import { mutant } from './testing/play.ts'
 
 const spec = await shippedSpec()
 
-/** Injects these faults into the first drawn setup that fits. The first site gets the ticket. */
-async function play(fits, ...faults) {
+function firstTrial(fits) {
   let seed = 1
   while (!fits(drawTrial({ spec }, seed).setup)) seed++
-  const trial = drawTrial({ spec }, seed)
+  return drawTrial({ spec }, seed)
+}
+
+/** Injects these faults into the first drawn setup that fits. The first site gets the ticket. */
+async function play(fits, ...faults) {
+  const trial = firstTrial(fits)
   const grant = trial.setup.booth ? [{ at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }] : []
   const lines = []
   const { violation, excused } = await runSchedule(trial, [...grant, ...faults], line => lines.push(line))
@@ -103,4 +109,31 @@ test('drained parents adopt the satellites when the last other parent dies', asy
   const log = await play(fits, ...drains, signal(15_000, 'kill', 'node', 'a3'))
   expect(log).toMatch(/schedule: kill.*adopted satellite 1001/s)
   expect(log).not.toMatch(/s\d: \[is off\]/)
+})
+
+test('a bid waits for a site whose floating member was deleted, if the arbitrator has lost its state', async () => {
+  const deleted = { at: 15_000, kind: 'replace', action: 'delete', subject: 'member', on: ['a1'], ms: 0 }
+  const bid = { ...command(8000, 'bid', 'b1'), amount: 2 }
+  const cut = { at: 12_000, kind: 'partition', on: ['b1'], ms: 20_000 }
+  const wiped = signal(20_000, 'state-lost', 'booth', 'arbitrator', 500)
+  const log = await play(sites({ floating: true, bids: true }), bid, cut, deleted, wiped)
+  expect(log).toMatch(/arbitrator booth: shop: this member has no state, so it waits for an answer from 10.0.1.1,/)
+  expect(log).not.toMatch(failsOver)
+})
+
+test('a resource that outlives the lease is reported, even where an overlap would be excused', async () => {
+  const fits = ({ booth, sites }) => booth?.measures === false && !booth.manual && sites[0].cib.includes('id="mail"')
+  const trial = firstTrial(
+    setup => fits(setup) && /operations-meta_attributes-timeout"[^>]*60s/.test(setup.sites[0].cib),
+  )
+  const on = namesIn(trial.setup.sites[0])
+  const faults = [
+    command(3000, 'grant', 'a1'),
+    { at: 9000, kind: 'agent-hangs', action: 'start', subject: 'mail', on, ms: 5000 },
+    { at: 10_000, kind: 'restart', subject: 'mail', on: ['a1'], ms: 0 },
+    { at: 12_000, kind: 'partition', on, ms: 80_000 },
+  ]
+  const waiting = await mutant('Controller', 'underWay() and mayRunWithoutTicket(replica.cluster.cib)', 'false')
+  expect((await runSchedule(trial, faults)).violation).toBeUndefined()
+  expect((await runSchedule({ ...trial, spec: waiting }, faults)).violation?.property).toBe('stopsWithoutTicket')
 })

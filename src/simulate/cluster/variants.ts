@@ -29,7 +29,7 @@ function changed(r: Random, { setup, facts }: Trial, faults: readonly Fault[]): 
   const at = Math.min(latestFault, chosen?.at ?? 10_000)
   const near = Math.max(5000, at + r.between(-3000, r.pick([1000, 15_000])))
   const episode = (): Fault[] =>
-    setup.booth && r.chance(0.7) ? drawSiteEpisode(r, near, setup) : drawEpisode(r, near, stage)
+    setup.booth && r.chance(0.7) ? drawSiteEpisode(r, near, setup, stage.facts) : drawEpisode(r, near, stage)
   if (!chosen) return [...faults, ...episode()]
   const replaced = (...by: Fault[]): Fault[] => faults.flatMap(one => (one === chosen ? by : [one]))
   const cut = (): Fault[] => faults.filter(one => one.at <= at || !movable.includes(one))

@@ -212,8 +212,7 @@ interface Observer {
   readonly handlerFor?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
   /** An operator, an agent or a member has sent a request to a control socket. */
   readonly requested?: (machine: Machine, unit: Unit, body: Request, answer: Promise<Json>) => void
-  /** A state folder was lost, damaged or replaced by an older one. */
-  /** `older`: the folder has been replaced by an earlier copy of itself. */
+  /** A state folder was lost or damaged. With `older`, it was replaced by an earlier copy of itself. */
   readonly stateLost?: (machine: Machine, unit: Unit, how?: 'older') => void
   /** A new machine is about to join a site without a state folder. */
   readonly startsEmpty?: (machine: Machine) => void

@@ -64,7 +64,9 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   // the grant starts a member without it.
   const cibLost = !world.sites.every(oracle.areOwed)
   const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && cibLost)
-  const wanted = expectedCounts(world, sites, operator.granted() && !grantLost)
+  // A member without state waits for an answer from each site, and the operator may have deleted a floating member's resource.
+  const mayElect = !oracle.stateLost('booth') || world.sites.every(ticketAt)
+  const wanted = expectedCounts(world, sites, { mustBeOwned: operator.granted() && !grantLost, mayElect })
   // The monitor no longer counts an excused holder, so after an excused overlap it gets only the roles whose true count is wrong.
   const monitored = oracle.excused() > 0 ? wanted.filter(one => one.found !== one.count) : wanted
   const runnable = mapOf(monitored.map(({ role, count }) => [role, count] as const))
@@ -160,15 +162,25 @@ interface ComparedCount extends ExpectedCount {
   readonly found: number
 }
 
-/** Compares expected with actual instance counts. With `mustBeOwned`, some site has to own the ticket once all faults are repaired. */
-function expectedCounts(world: World, sites: readonly Site[], mustBeOwned: boolean): ComparedCount[] {
+/** What is expected of the ticket once all faults are repaired. */
+interface Ownership {
+  /** Some site has to own it. */
+  readonly mustBeOwned: boolean
+  /** The members are able to give it to another site. */
+  readonly mayElect: boolean
+}
+
+/** Compares expected with actual instance counts. */
+function expectedCounts(world: World, sites: readonly Site[], { mustBeOwned, mayElect }: Ownership): ComparedCount[] {
   const repaired = world.faults.size === 0
   const manual = world.setup.booth?.manual === true
   // A manual grant has no lease, so it stays in a cluster whose member is down.
   const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && site.machines.some(hasGrant)))
   // Only the site's own member restores a manual grant, and the operator may have deleted that member's resource.
   const owner =
-    repaired && !(manual && (actual || !sites.every(ticketAt))) ? expectedOwner(sites, actual, mustBeOwned) : actual
+    repaired && mayElect && !(manual && (actual || !sites.every(ticketAt)))
+      ? expectedOwner(sites, actual, mustBeOwned)
+      : actual
   // A revoke that the member's exit has interrupted leaves a manual ticket on standby until the member is back.
   const awaitsMember = (site: Site): boolean =>
     manual &&

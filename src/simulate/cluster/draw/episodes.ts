@@ -295,6 +295,16 @@ const deathInAction: Episode = (r, at, stage) => {
   ]
 }
 
+/** From now on, each notification of a clone fails. One of its instances is then stopped and started again. */
+const failingNotifications: Episode = (r, at, stage) => {
+  const subject = [...stage.facts.primitives].find(([, one]) => one.notifies)?.[0]
+  if (!subject) return []
+  return [
+    { at: at - 1, kind: 'agent-fails', action: 'notify', on: stage.names },
+    { at, kind: 'standby', ...nodeOf(r, stage, subject), ms: r.between(4000, 20_000) },
+  ]
+}
+
 const everyday: readonly Episode[] = [
   command,
   command,
@@ -321,6 +331,7 @@ const disasters: readonly Episode[] = [
     failure,
     failoverBesideSickDisk,
     deathInAction,
+    failingNotifications,
   ],
 ]
 

@@ -37,7 +37,7 @@ const ticketMixes: readonly (readonly Kind[])[] = [
 const commonTriggers: readonly Trigger[] = ['Regular', 'Serving', 'Execute', tags.CallFenceAgent, 'Revised']
 const preludeTime = 24_000
 
-/** Draws an ordinary day, a storm, a few episodes, or a mix of faults. Only the kinds in the seed's swarm occur. */
+/** Draws an ordinary day, a storm, episodes, or a mix of faults. Except in a single episode, only the kinds in the seed's swarm occur. */
 export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[], duration: number): Fault[] {
   const sites = setup.sites.map(namesIn)
   const targets = sites.map(
@@ -52,6 +52,8 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
     one => one.kind === 'edit-members' || one.kind === 'grant-by-hand',
   )
   if (hasSteps && r.chance(0.35)) return admissible(setup, [...founding, ...memberChanges])
+  const single = drawSingleEpisode(r.fork(106), setup, main, duration)
+  if (single.length > 0) return admissible(setup, [...founding, ...single])
   const faults: Fault[] = []
   // A user's cluster has an ordinary day in some of its seeds.
   if (setup.ordinaryDay ?? r.chance(0.2)) faults.push(...drawDay(r, main, 1.5 * duration, swarm))
@@ -70,7 +72,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawDelays(r.fork(103), setup, faults))
   faults.push(...drawTrouble(r.fork(50), setup, duration))
   faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))
-  faults.push(...drawSuccession(r.fork(105), setup, duration))
+  if (r.fork(107).chance(0.2)) faults.push(...drawSuccession(r.fork(105), setup, duration))
   faults.push(...drawTexts(r.fork(104), setup, duration))
   const allowed = faults.filter(one => swarm.has(one.kind))
   // Other faults would end the failover before it has done harm, so they wait for it.
@@ -78,6 +80,14 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
     !setup.booth && duration > preludeTime && r.chance(0.5) ? swarm.fitting(() => drawSickFailover(r, 6000, main)) : []
   const later = prelude.length > 0 ? allowed.map(one => ({ ...one, at: one.at + preludeTime })) : allowed
   return admissible(setup, [...founding, ...memberChanges, ...prelude, ...later])
+}
+
+/** Many seeds get one episode and nothing else. Such a run is cheap, and no other fault ends the episode before it has done harm. */
+function drawSingleEpisode(r: Random, setup: Setup, main: Targets, duration: number): Fault[] {
+  const at = r.between(10_000, 16_000)
+  if (at > duration || setup.ordinaryDay || !r.chance(setup.booth ? 0.7 : 0.45)) return []
+  if (setup.booth) return drawSiteEpisode(r, at, setup, main.facts)
+  return r.chance(0.3) ? drawSuccession(r, setup, duration) : drawEpisode(r, at, main)
 }
 
 /** Draws reloads, failures of one link, and losses of the quorum device. The other link never fails, so no node is cut off. */
@@ -111,7 +121,11 @@ export function admissible(setup: Setup, faults: readonly Fault[]): Fault[] {
 function drawEpisodes(r: Random, setup: Setup, main: Targets, duration: number, swarm: Swarm): Fault[] {
   const faults: Fault[] = []
   for (let [at, left] = [r.between(6000, 12_000), r.between(1, 4)]; left > 0 && at < duration; left--) {
-    faults.push(...swarm.fitting(() => (setup.booth ? drawSiteEpisode(r, at + 8000, setup) : drawEpisode(r, at, main))))
+    faults.push(
+      ...swarm.fitting(() =>
+        setup.booth ? drawSiteEpisode(r, at + 8000, setup, main.facts) : drawEpisode(r, at, main),
+      ),
+    )
     at += r.between(0, r.pick([5000, 25_000]))
     if (setup.booth) left--
   }
@@ -231,7 +245,6 @@ function drawBackground(r: Random, { sites, names, victim }: Targets, duration: 
     [0.2, { ...throughout, kind: 'agent-slow', action: 'probe', on: r.pick([names, [victim]]) }],
     [0.3, { ...throughout, kind: 'agent-slow', action: r.pick(actions) }],
     [0.15, { ...throughout, kind: 'fencing-slow' }],
-    [0.08, { at: 0, on: names, kind: 'agent-fails', action: 'notify' }],
   ]
   return chances.flatMap(([chance, fault]) => (r.chance(chance) ? [fault] : []))
 }

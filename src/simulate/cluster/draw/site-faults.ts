@@ -1,4 +1,6 @@
 import type { Random } from '../../../core/random.ts'
+import type { TicketConf } from '../../../formats/booth/tickets.ts'
+import type { CibFacts } from '../cib.ts'
 import { pauseModes } from '../hosts/pauses.ts'
 import type { Fault } from '../schedule.ts'
 import { arbitrator, namesIn, type Setup } from '../setup.ts'
@@ -11,6 +13,14 @@ interface Sites {
   readonly primary: readonly string[]
   readonly backup: readonly string[]
 }
+interface Stage extends Sites {
+  /** The owner's lease, and the wait that follows it. The backup tries to take over only if a fault lasts longer. */
+  readonly takeover: number
+  readonly lease: number
+  /** The resources of the owner's site that do not depend on the ticket. */
+  readonly independent: readonly string[]
+}
+type Episode = (r: Random, at: number, stage: Stage) => Fault[]
 type Sequence = (r: Random, at: number, sites: Sites) => Fault[]
 
 /** Selects a site's first node, which stands for its booth member. */
@@ -70,9 +80,9 @@ const changeReplicated: Sequence = (r, at, { primary }) => {
 }
 
 /** The owner has to give up the ticket, while an action is slow or fails. Its nodes, or a member that then forgets its state, may restart. */
-const slowHandover: Sequence = (r, at, { primary, backup }) => {
+const slowHandover: Episode = (r, at, { primary, backup, takeover }) => {
   const owner = member(primary)
-  const long = { ms: r.between(40_000, 70_000) }
+  const long = { ms: takeover + r.between(5000, 35_000) }
   const hindrance = r.pick<Pick<Fault, 'kind' | 'action'>>([
     { kind: 'agent-slow', action: 'stop' },
     { kind: 'agent-slow', action: 'stop' },
@@ -93,18 +103,19 @@ const slowHandover: Sequence = (r, at, { primary, backup }) => {
 }
 
 /** A site is cut off while a resource that does not depend on the ticket is stuck in an action. */
-const cutWhileStuck: Sequence = (r, at, { primary }) => {
-  const subject = r.pick(['mail', 'web', 'worker'])
+const cutWhileStuck: Episode = (r, at, { primary, takeover, independent }) => {
+  if (independent.length === 0) return []
+  const subject = r.pick(independent)
   return [
     { at: at - 1, kind: 'agent-hangs', action: r.pick(['stop', 'start']), subject, on: primary, ms: 5000 },
     { at, kind: 'replace', action: 'reconfigure', subject, on: member(primary), ms: 0 },
-    { at: at + r.between(100, 2000), kind: 'partition', on: primary, ms: r.between(40_000, 60_000) },
+    { at: at + r.between(100, 2000), kind: 'partition', on: primary, ms: takeover + r.between(5000, 25_000) },
     ...(r.chance(0.3) ? [{ at: at + 3000, kind: 'kill', unit: 'node', on: [r.pick(primary)], ms: 500 } as const] : []),
   ]
 }
 
 /** The sites lose each other, but not the arbitrator. A member restarts, perhaps without its state, and the backup is asked to take over. */
-const rivalGrant: Sequence = (r, at, { primary, backup }) => {
+const rivalGrant: Episode = (r, at, { primary, backup }) => {
   const [owner = '', rival = ''] = [...member(primary), ...member(backup)]
   const ms = r.between(35_000, 60_000)
   const cut = (from: string, to: string, after = 0): Fault => ({
@@ -129,10 +140,11 @@ const rivalGrant: Sequence = (r, at, { primary, backup }) => {
  * The majority shifts. The backup is cut off for longer than a lease. Around its return, the owner may lose the arbitrator, and either
  * may restart, most often without its state.
  */
-const shiftingMajority: Sequence = (r, at, { primary, backup }) => {
-  const back = at + r.between(33_000, 45_000)
-  const ms = r.between(25_000, 45_000)
-  const before = back - r.pick([r.between(0, 1000), r.between(8000, 14_000)])
+const shiftingMajority: Episode = (r, at, { primary, backup, takeover, lease }) => {
+  const back = at + takeover + r.between(3000, 12_000)
+  const ms = lease + r.between(15_000, 35_000)
+  // The owner's lease either still runs when the backup returns, or has just ended.
+  const before = back - r.pick([r.between(0, 1000), lease - r.between(0, 4000)])
   const restart: Fault = {
     at: back - r.between(0, 1000),
     kind: r.pick(['state-lost', 'state-lost', 'kill']),
@@ -149,22 +161,30 @@ const shiftingMajority: Sequence = (r, at, { primary, backup }) => {
 }
 
 /** One site is cut off for longer than a lease, perhaps in the middle of a renewal. The backup may be asked to take over meanwhile. */
-const isolation: Sequence = (r, at, { primary, backup }) => [
+const isolation: Episode = (r, at, { primary, backup, takeover }) => [
   {
     at,
     kind: 'partition',
     on: r.pick([primary, primary, backup]),
-    ms: r.between(45_000, 65_000),
+    ms: takeover + r.between(5000, 25_000),
     ...(r.chance(0.5) && { when: 'WriteTicket' }),
   },
   ...(r.chance(0.5)
-    ? [{ at: at + r.between(10_000, 45_000), kind: 'grant', on: member(backup), subject: 'shop', ms: 0 } as const]
+    ? [
+        {
+          at: at + r.between(10_000, takeover + 5000),
+          kind: 'grant',
+          on: member(backup),
+          subject: 'shop',
+          ms: 0,
+        } as const,
+      ]
     : []),
 ]
 
 /** The owner's machines are paused for longer than a lease, and the service may not survive that. */
-const pausedOwner: Sequence = (r, at, { primary }) => {
-  const ms = r.between(50_000, 110_000)
+const pausedOwner: Episode = (r, at, { primary, takeover }) => {
+  const ms = takeover + r.between(-5000, 40_000)
   return [
     { at, kind: 'pause', action: r.pick(pauseModes), on: r.pick([primary, primary, member(primary)]), ms },
     ...(r.chance(0.6)
@@ -174,14 +194,16 @@ const pausedOwner: Sequence = (r, at, { primary }) => {
 }
 
 /** Draws one sequence for two sites, of which the first has been granted the ticket. */
-export function drawSiteEpisode(r: Random, at: number, { sites }: Setup): Fault[] {
+export function drawSiteEpisode(r: Random, at: number, { sites, booth }: Setup, facts: CibFacts): Fault[] {
   const [primary = [], backup = []] = sites.map(namesIn)
+  if (!booth) return []
+  const { expire: lease, acquireAfter } = booth.conf.tickets[0] as TicketConf
+  const takeover = lease + Math.max(acquireAfter, booth.measures ? facts.stopTime : 0)
+  const independent = [...facts.primitives.keys()].filter(name => !booth.dependents.has(name))
   const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, pausedOwner, pausedOwner]
-  const splits = [rivalGrant, isolation, isolation, shiftingMajority, shiftingMajority, shiftingMajority]
-  return r.pick([...handovers, ...splits, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])(r, at, {
-    primary,
-    backup,
-  })
+  const splits = [rivalGrant, rivalGrant, isolation, isolation, shiftingMajority, shiftingMajority, shiftingMajority]
+  const episode = r.pick([...handovers, ...splits, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])
+  return episode(r, at, { primary, backup, takeover, lease, independent })
 }
 
 export function drawSiteFaults(r: Random, { booth, sites }: Setup, duration: number): Fault[] {

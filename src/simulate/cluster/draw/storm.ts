@@ -42,6 +42,6 @@ export function drawStorm(
       ...swarm.fitting(() => drawFault(r, at, r.pick(kinds), r.chance(0.6) ? main : r.pick(targets))).map(brief),
     )
   const at = r.between(begin, Math.floor(end))
-  const episode = (): Fault[] => (setup.booth ? drawSiteEpisode(r, at, setup) : drawEpisode(r, at, main))
+  const episode = (): Fault[] => (setup.booth ? drawSiteEpisode(r, at, setup, main.facts) : drawEpisode(r, at, main))
   return [...faults, ...(r.chance(0.6) ? swarm.fitting(episode) : [])]
 }

@@ -2,10 +2,10 @@ import type { Random } from '../../../core/random.ts'
 import type { Fault } from '../schedule.ts'
 import { namesIn, type Setup } from '../setup.ts'
 
-/** Draws changes that one node misses. The nodes that have them are then lost, and the outdated one returns first. */
+/** Draws changes that one node misses. The nodes that have them are then lost, and the outdated one returns first and is asked for a change. */
 export function drawSuccession(r: Random, { sites: [site], booth }: Setup, duration: number): Fault[] {
   const names = site && !booth ? namesIn(site) : []
-  if (names.length < 2 || !r.chance(0.2)) return []
+  if (names.length < 2) return []
   const outdated = r.pick(names)
   const others = names.filter(one => one !== outdated)
   const at = r.between(6000, Math.max(6000, duration - 30_000))
@@ -27,10 +27,20 @@ export function drawSuccession(r: Random, { sites: [site], booth }: Setup, durat
     (name): Fault => ({ at: r.between(at, end), kind: 'conditional-edit', on: [name], ms: 0 }),
   )
   const wiped = r.chance(0.5) ? r.pick(others) : undefined
+  const damage = r.pick<Pick<Fault, 'kind' | 'amount'>>([
+    { kind: 'state-lost' },
+    { kind: 'state-stale', amount: (end - at) / 1000 },
+  ])
   const losses = others.flatMap((name): Fault[] =>
     name === wiped
-      ? [away(name, end, back, 'power-off'), { at: end + 100, kind: 'state-lost', unit: 'node', on: [name], ms: 0 }]
+      ? [away(name, end, back, 'power-off'), { ...damage, at: end + 100, unit: 'node', on: [name], ms: 0 }]
       : [away(name, end, back + r.between(0, 40_000), r.pick(['sigterm', 'kill', 'power-off']))],
   )
-  return [away(outdated, at, back, r.pick(['sigterm', 'power-off', 'partition', 'partition'])), ...edits, ...losses]
+  return [
+    ...(r.chance(0.5) ? [{ at: at - 1, kind: 'fencing-fails', on: names, ms: back - at } as const] : []),
+    away(outdated, at, back, r.pick(['sigterm', 'power-off', 'partition', 'partition'])),
+    ...edits,
+    ...losses,
+    { at: back + r.between(2000, 10_000), kind: 'conditional-edit', on: [outdated], ms: 0 },
+  ]
 }
