@@ -71,7 +71,8 @@ mutant ForgetsReceipts of Replicator on TwoWriters {
 /// Standby is not stored.
 mutant StandbyEndsAtRestart of Replicator on PairStandby {
   change `loaded := [s.current]` to `loaded := [s.current]
-    loaded[0].cluster.cib.nodes := [n with { permanent: [] } for n in s.current.cluster.cib.nodes]`
+    loaded[0].cluster.cib.nodes := [n with { permanent: [b for b in n.permanent where "#uname" in b.values] }
+      for n in s.current.cluster.cib.nodes]`
   caught by staysInStandby
 }
 
