@@ -210,8 +210,9 @@ const missedChange: Episode = (r, at, stage) => {
   ]
 }
 
-/** All daemons are killed, and come back at different times. The operator may change the CIB as soon as they serve. */
+/** All daemons are killed, perhaps after a standby, and come back at different times. The operator may change the CIB as soon as they serve. */
 const restartAll: Episode = (r, at, stage) => [
+  ...(r.chance(0.5) ? [{ at: at - 2000, kind: 'standby', ...nodeOf(r, stage) } as const] : []),
   ...slow(r, at, stage, 'probe'),
   ...stage.names.map((name): Fault => ({ at, kind: 'kill', unit: 'node', on: [name], ...downtime(r) })),
   ...(r.chance(0.5) ? [{ ...edit(r, at + 1, stage), when: r.pick<Trigger>(['Regular', 'Serving', 'probe']) }] : []),

@@ -88,8 +88,10 @@ const slowHandover: Episode = (r, at, { primary, backup, takeover }) => {
     { kind: 'agent-slow', action: 'stop' },
     { kind: 'agent-fails', action: 'demote' },
   ])
+  const memberStops: Fault[] = [{ at, kind: 'sigterm', unit: 'booth', on: owner, ...long }]
   const cause = r.pick<Fault[]>([
-    [{ at, kind: 'sigterm', unit: 'booth', on: owner, ...long }],
+    memberStops,
+    memberStops,
     [{ at, kind: r.pick(['kill', 'state-lost']), unit: 'booth', on: owner, ms: r.pick([500, long.ms]) }],
     [{ at, kind: 'partition', on: primary, ms: r.pick([r.between(8000, 20_000), long.ms]) }],
     [{ at, kind: 'power-off', on: owner, ...long }],
@@ -136,27 +138,33 @@ const rivalGrant: Episode = (r, at, { primary, backup }) => {
   ]
 }
 
-/**
- * The majority shifts. The backup is cut off for longer than a lease. Around its return, the owner may lose the arbitrator, and either
- * may restart, most often without its state.
- */
+/** The backup returns from a long cut just as the owner is cut off. Another member restarts at that moment, most often without its state. */
 const shiftingMajority: Episode = (r, at, { primary, backup, takeover, lease }) => {
   const back = at + takeover + r.between(3000, 12_000)
-  const ms = lease + r.between(15_000, 35_000)
-  // The owner's lease either still runs when the backup returns, or has just ended.
-  const before = back - r.pick([r.between(0, 1000), lease - r.between(0, 4000)])
-  const restart: Fault = {
-    at: back - r.between(0, 1000),
-    kind: r.pick(['state-lost', 'state-lost', 'kill']),
-    unit: 'booth',
-    on: r.pick([member(primary), [arbitrator]]),
-    ms: 500,
-  }
+  const [kind, on] = [
+    r.pick(['state-lost', 'state-lost', 'kill'] as const),
+    r.pick([member(primary), [arbitrator], [arbitrator]]),
+  ]
   return [
     { at, kind: 'partition', on: backup, ms: back - at },
-    { at: before, kind: 'partition', on: r.pick([primary, [arbitrator]]), ms },
-    ...(r.chance(0.7) ? [{ at: before, kind: 'agent-slow', action: 'stop', on: primary, ms } as const] : []),
-    ...(r.chance(0.6) ? [restart] : []),
+    {
+      at: back - r.between(0, 1000),
+      kind: 'partition',
+      on: r.pick([primary, primary, [arbitrator]]),
+      ms: lease + r.between(15_000, 35_000),
+    },
+    { at: back - r.between(0, 1000), kind, unit: 'booth', on, ms: 500 },
+  ]
+}
+
+/** The backup returns from a long cut while the owner, which has lost the arbitrator too and thus its lease, is still stopping. */
+const returnDuringStop: Episode = (r, at, { primary, backup, takeover, lease }) => {
+  const back = at + takeover + r.between(3000, 12_000)
+  const meanwhile = { at: back - lease + r.between(0, 4000), ms: lease + r.between(15_000, 35_000) }
+  return [
+    { at, kind: 'partition', on: backup, ms: back - at },
+    { ...meanwhile, kind: 'partition', on: [arbitrator] },
+    { ...meanwhile, kind: r.pick(['agent-slow', 'agent-hangs']), action: 'stop', on: primary },
   ]
 }
 
@@ -201,7 +209,7 @@ export function drawSiteEpisode(r: Random, at: number, { sites, booth }: Setup, 
   const takeover = lease + Math.max(acquireAfter, booth.measures ? facts.stopTime : 0)
   const independent = [...facts.primitives.keys()].filter(name => !booth.dependents.has(name))
   const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, pausedOwner, pausedOwner]
-  const splits = [rivalGrant, rivalGrant, isolation, isolation, shiftingMajority, shiftingMajority, shiftingMajority]
+  const splits = [rivalGrant, rivalGrant, isolation, isolation, shiftingMajority, returnDuringStop, returnDuringStop]
   const episode = r.pick([...handovers, ...splits, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])
   return episode(r, at, { primary, backup, takeover, lease, independent })
 }
