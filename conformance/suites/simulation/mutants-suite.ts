@@ -17,6 +17,8 @@ import { knownFaults } from './known-faults.ts'
 const suite = 'simulation-mutants'
 /** The minimum number of mutants that must be caught. */
 const pinned = 44
+/** The limit counts runs and not seconds, so that a seed gives the same verdict on every machine. */
+const mostRuns = 4800
 const seedsPerRange = 100_000
 /** The seeds lie above those of the suite `simulation`, on which the draws are debugged. */
 const seedBase = 10_000_001
@@ -28,11 +30,11 @@ const runsPerProgram = 100
  * with all mutants at once, and knows only their coverage. A mutant counts as found, and is taken out, when a run violates a property
  * with that mutant alone, and none with the shipped specs. A violation with the shipped specs fails the suite.
  *
- * MUSTER_CAP limits the CPU seconds for which a mutant is sought, and so those of the whole suite. MUSTER_SEED selects the range of
- * seeds, and MUSTER_SCENARIOS selects other mutants than `knownFaults`.
+ * The search ends when enough mutants are found. MUSTER_RUNS limits its runs, MUSTER_SEED selects the range of seeds, and
+ * MUSTER_SCENARIOS selects other mutants than `knownFaults`, all of which have to be found.
  */
 export async function simulationMutants(): Promise<SuiteResult> {
-  const { MUSTER_SCENARIOS, MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 1, MUSTER_CAP = 3600 } = process.env
+  const { MUSTER_SCENARIOS, MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 1, MUSTER_RUNS = mostRuns } = process.env
   if (!MUSTER_SCENARIOS && !MUSTER_NIGHTLY) return skipped(suite, 'set MUSTER_NIGHTLY, or MUSTER_SCENARIOS=NAME,…')
   compileBriefly()
   const all = await simulatedMutants()
@@ -43,11 +45,11 @@ export async function simulationMutants(): Promise<SuiteResult> {
     if (MUSTER_VERBOSE) process.stderr.write(`${line}\n`)
   }
   const firstSeed = seedBase + seedsPerRange * Number(MUSTER_SEED)
-  const { missed, runs, shippedFaults } = await hunt(mutants, firstSeed, Number(MUSTER_CAP), tell)
+  const least = MUSTER_SCENARIOS ? mutants.length : pinned
+  const { missed, runs, shippedFaults } = await hunt(mutants, { firstSeed, least, limit: Number(MUSTER_RUNS) }, tell)
   const matched = mutants.length - missed.length
   tell(`${matched} of ${mutants.length} found in ${runs} runs from seed ${firstSeed}`)
   if (missed.length > 0) tell(`not found: ${missed.map(one => one.name).join(', ')}`)
-  const least = MUSTER_SCENARIOS ? mutants.length : pinned
   const failures = matched < least ? [{ name: 'mutants', lines: [`${matched} are found, fewer than ${least}`] }] : []
   if (shippedFaults.length > 0) failures.push({ name: 'the shipped specs', lines: shippedFaults })
   return { suite, played: mutants.length, matched, pinned: least, looks: runs, failures, leftOut: [], told }
@@ -55,17 +57,15 @@ export async function simulationMutants(): Promise<SuiteResult> {
 
 async function hunt(
   mutants: readonly TMutant[],
-  firstSeed: number,
-  cap: number,
+  { firstSeed, least, limit }: { readonly firstSeed: number; readonly least: number; readonly limit: number },
   tell: (line: string) => void,
 ): Promise<{ readonly missed: readonly TMutant[]; readonly runs: number; readonly shippedFaults: string[] }> {
   const shipped = await shippedSpec()
   const [compiler, steering, r] = [createCompiler(shipped), createSteering(firstSeed), random(firstSeed)]
-  const began = cpuSeconds()
   let [missed, runs] = [mutants, 0]
   const shippedFaults: string[] = []
   let program: FaultyProgram | undefined
-  for (; missed.length > 0 && cpuSeconds() - began < cap; runs++) {
+  for (; mutants.length - missed.length < least && runs < limit; runs++) {
     if (!program || runs % runsPerProgram === 0) program = await compiler.programOf(missed, r)
     const lineage = steering.next()
     const trial = drawTrial({ spec: program.spec, predict }, lineage.seed, lineage.variant)
@@ -78,7 +78,7 @@ async function hunt(
     const found = own ? undefined : await culpritOf(trial, violation, program, compiler)
     const subject = found?.mutant.name ?? (own ? 'the shipped specs' : 'several mutants together')
     const { property } = own ?? found?.violation ?? violation
-    tell(`${subject}: ${lineageText(lineage)} violates ${property}, after ${Math.round(cpuSeconds() - began)} s`)
+    tell(`${subject}: ${lineageText(lineage)} violates ${property}, in run ${runs + 1}`)
     if (!found) continue
     missed = missed.filter(one => one !== found.mutant)
     program = undefined
@@ -111,9 +111,4 @@ async function violationOf(trial: Scheduled, spec: Spec): Promise<Violation | un
 
 function lineageText({ seed, variant }: Lineage): string {
   return `--seed ${seed}${variant.length > 0 ? ` --variant ${variant.join('.')}` : ''}`
-}
-
-function cpuSeconds(): number {
-  const { user, system } = process.cpuUsage()
-  return (user + system) / 1e6
 }
