@@ -57,8 +57,6 @@ import {
   ForwardedShape,
   type GrantFound,
   GrantFoundShape,
-  type GrantSought,
-  GrantSoughtShape,
   type GrantTicket,
   GrantTicketShape,
   type Heartbeat,
@@ -83,6 +81,8 @@ import {
   RevokeShape,
   type RevokeTicket,
   RevokeTicketShape,
+  type SearchEnded,
+  SearchEndedShape,
   type ShutDown,
   ShutDownShape,
   type SiteReported,
@@ -164,6 +164,8 @@ export interface ManualTicketConfig {
    * `Resume` whether its site has the grant.
    */
   readonly floating: boolean
+  /** Whether `SiteSurvey` looks for the grant in the site's cluster, from the start until `SearchEnded`. */
+  readonly searches: boolean
   /** The address of each member, for reports about traces. The protocol does not use it. */
   readonly addresses: SortedMap<NodeId, string>
 }
@@ -207,7 +209,7 @@ const renew: Named = renew$({ kind: 'renew' })
 const silence: Named = silence$({ kind: 'silence' })
 
 /** The state before `start`. */
-function fresh(): ManualTicketState {
+function fresh({ config }: ManualTicketGiven): ManualTicketState {
   return {
     owners: emptySet<NodeId>(),
     term: 0,
@@ -219,7 +221,7 @@ function fresh(): ManualTicketState {
     unheard: emptySet<NodeId>(),
     consulting: false,
     principal: true,
-    isUnsure: false,
+    isUnsure: config.searches,
     armed: emptySet(),
   }
 }
@@ -248,7 +250,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .with('start', () => x => onStart(x))
     .with('MemberStarted', () => (x, { body }) => onMemberStarted(x, body as MemberStarted))
     .with('GrantFound', () => (x, { body }) => onGrantFound(x, body as GrantFound))
-    .with('GrantSought', () => (x, { body }) => onGrantSought(x, body as GrantSought))
+    .with('SearchEnded', () => x => onSearchEnded(x))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
     .with('ShutDown', () => x => onShutDown(x))
     .with('renew', () => x => onRenew(x))
@@ -282,13 +284,13 @@ function onStart(x: ManualTicketWork): void {
   }
   x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), others(x))
   if (x.asked(23, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '64:19'), '77:34'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '66:19'), '79:34'))
   }
 }
 
 function onMemberStarted(x: ManualTicketWork, { incarnation }: MemberStarted): void {
   const { state } = x
-  state.round = x.wrote(24, int(state.round + incarnation, '79:44'))
+  state.round = x.wrote(24, int(state.round + incarnation, '81:44'))
 }
 
 /** The ticket was already granted in the site's CIB when the member started. */
@@ -299,9 +301,9 @@ function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   acquire(x)
 }
 
-function onGrantSought(x: ManualTicketWork, { isOngoing }: GrantSought): void {
+function onSearchEnded(x: ManualTicketWork): void {
   const { state } = x
-  state.isUnsure = x.wrote(27, isOngoing)
+  state.isUnsure = x.wrote(27, false)
 }
 
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
@@ -322,7 +324,7 @@ function onRenew(x: ManualTicketWork): void {
 
 function onRetryTimeout(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(30, int(state.retry + 1, '129:14'))
+  state.retry = x.wrote(30, int(state.retry + 1, '131:14'))
   if (x.asked(31, state.retry <= config.retries)) {
     sendRequest(x)
   }
@@ -369,7 +371,7 @@ function onSilence(x: ManualTicketWork): void {
   // no other site is believed to own the ticket
   if (!x.asked(39, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(39)
   x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), without(state.owners, setOf<NodeId>([self])))
-  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '64:19'), '161:5'))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '66:19'), '163:5'))
 }
 
 /** A member believes only a site's report about itself. */
@@ -472,7 +474,7 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
     consult(x)
   } else {
     state.unheard = x.wrote(55, without(config.sites, setOf<NodeId>([self])))
-    state.round = x.wrote(56, int(state.round + 1, '215:16'))
+    state.round = x.wrote(56, int(state.round + 1, '217:16'))
     x.send(AskStatus$({ kind: 'AskStatus', round: state.round }), state.unheard)
     x.arm(answers, config.timeout)
   }
@@ -525,7 +527,7 @@ function onRevokeTicket(x: ManualTicketWork): void {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '258:50')]),
+      owners: setOf<NodeId>([min(state.owners, '260:50')]),
       term: state.term,
     }))
   }
@@ -583,7 +585,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '64:19'), '108:70'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '66:19'), '110:70'))
   }
   if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
@@ -592,7 +594,7 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
 
 function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '115:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '117:5'))
   beginRequest(x, 'OfHeartbeat')
 }
 
@@ -689,6 +691,7 @@ const settings: Settings<ManualTicketConfig> = {
     { name: 'retries', shape: { kind: 'int' }, optional: true },
     { name: 'reports', shape: { kind: 'bool' }, optional: true },
     { name: 'floating', shape: { kind: 'bool' }, optional: true },
+    { name: 'searches', shape: { kind: 'bool' }, optional: true },
     { name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, optional: true },
   ],
   defaults: {
@@ -698,6 +701,7 @@ const settings: Settings<ManualTicketConfig> = {
     retries: () => 10,
     reports: () => false,
     floating: () => false,
+    searches: () => false,
     addresses: () => emptyMap<NodeId, string>(),
   },
   requires: [
@@ -713,77 +717,77 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 99, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 103, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 107, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 108, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
-  /* 4 */ { kind: 'if', file, line: 109, column: 8, text: 'size(owners) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 123, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 6 */ { kind: 'assign', file, line: 124, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 7 */ { kind: 'assign', file, line: 125, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 8 */ { kind: 'if', file, line: 133, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 9 */ { kind: 'assign', file, line: 176, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 10 */ { kind: 'if', file, line: 177, column: 8, text: 'not known and not granted()' },
-  /* 11 */ { kind: 'if', file, line: 179, column: 8, text: 'size(owners) > 1' },
-  /* 12 */ { kind: 'assign', file, line: 225, column: 5, text: 'unheard := {}', field: 'unheard' },
-  /* 13 */ { kind: 'assign', file, line: 227, column: 5, text: 'consulting := true', field: 'consulting' },
-  /* 14 */ { kind: 'when', file, line: 268, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 15 */ { kind: 'assign', file, line: 269, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 16 */ { kind: 'if', file, line: 273, column: 8, text: 'config.reports' },
-  /* 17 */ { kind: 'assign', file, line: 280, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 18 */ { kind: 'assign', file, line: 281, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 19 */ { kind: 'if', file, line: 71, column: 8, text: 'config.floating' },
-  /* 20 */ { kind: 'assign', file, line: 72, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 21 */ { kind: 'assign', file, line: 73, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 22 */ { kind: 'if', file, line: 75, column: 8, text: 'granted()' },
-  /* 23 */ { kind: 'if', file, line: 77, column: 8, text: 'owners - { self } != {}' },
-  /* 24 */ { kind: 'assign', file, line: 79, column: 35, text: 'round := round + incarnation', field: 'round' },
-  /* 25 */ { kind: 'when', file, line: 82, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 26 */ { kind: 'assign', file, line: 83, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 27 */ { kind: 'assign', file, line: 86, column: 31, text: 'isUnsure := isOngoing', field: 'isUnsure' },
-  /* 28 */ { kind: 'when', file, line: 88, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
-  /* 29 */ { kind: 'assign', file, line: 89, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 30 */ { kind: 'assign', file, line: 129, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 31 */ { kind: 'if', file, line: 130, column: 8, text: 'retry <= config.retries' },
-  /* 32 */ { kind: 'when', file, line: 141, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
-  /* 33 */ { kind: 'assign', file, line: 142, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 34 */ { kind: 'if', file, line: 143, column: 8, text: 'acked == others()' },
-  /* 35 */ { kind: 'when', file, line: 146, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
-  /* 36 */ { kind: 'assign', file, line: 148, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 37 */ { kind: 'when', file, line: 154, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
-  /* 38 */ { kind: 'when', file, line: 155, column: 10, text: 'granted() or not isUnsure', reason: 'this site\'s cluster may have the ticket' },
-  /* 39 */ { kind: 'when', file, line: 159, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
-  /* 40 */ { kind: 'if', file, line: 165, column: 8, text: 'owner == Some(peer)' },
-  /* 41 */ { kind: 'assign', file, line: 165, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 42 */ { kind: 'when', file, line: 167, column: 10, text: 'peer in unheard and answered in { round, 0 }', reason: 'no grant waits for this answer' },
-  /* 43 */ { kind: 'assign', file, line: 168, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
-  /* 44 */ { kind: 'when', file, line: 169, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
-  /* 45 */ { kind: 'if', file, line: 171, column: 8, text: 'owners == {}' },
-  /* 46 */ { kind: 'if', file, line: 183, column: 8, text: 'granted()' },
-  /* 47 */ { kind: 'assign', file, line: 195, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 48 */ { kind: 'if', file, line: 197, column: 8, text: 'granted()' },
-  /* 49 */ { kind: 'if', file, line: 197, column: 46, text: 'known' },
-  /* 50 */ { kind: 'if', file, line: 203, column: 8, text: 'not self in config.sites' },
-  /* 51 */ { kind: 'if', file, line: 205, column: 15, text: 'granted() and not revoking' },
-  /* 52 */ { kind: 'if', file, line: 207, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 53 */ { kind: 'if', file, line: 209, column: 15, text: 'not principal' },
-  /* 54 */ { kind: 'if', file, line: 211, column: 15, text: 'immediate or config.sites == { self }' },
-  /* 55 */ { kind: 'assign', file, line: 214, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
-  /* 56 */ { kind: 'assign', file, line: 215, column: 7, text: 'round := round + 1', field: 'round' },
-  /* 57 */ { kind: 'assign', file, line: 222, column: 5, text: 'unheard := {}', field: 'unheard' },
-  /* 58 */ { kind: 'when', file, line: 231, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 59 */ { kind: 'assign', file, line: 232, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 60 */ { kind: 'assign', file, line: 246, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 61 */ { kind: 'when', file, line: 247, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
-  /* 62 */ { kind: 'if', file, line: 248, column: 8, text: 'not willing' },
-  /* 63 */ { kind: 'if', file, line: 248, column: 41, text: 'changed and not revoking' },
-  /* 64 */ { kind: 'if', file, line: 252, column: 8, text: 'granted()' },
-  /* 65 */ { kind: 'if', file, line: 254, column: 10, text: 'revoking' },
-  /* 66 */ { kind: 'if', file, line: 255, column: 15, text: 'owners == {}' },
-  /* 67 */ { kind: 'when', file, line: 262, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 68 */ { kind: 'if', file, line: 263, column: 8, text: 'granted()' },
-  /* 69 */ { kind: 'if', file, line: 264, column: 8, text: 'not granted()' },
-  /* 70 */ { kind: 'when', file, line: 276, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
+  /* 0 */ { kind: 'if', file, line: 101, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 105, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 109, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 110, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 111, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 125, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 126, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 127, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 135, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 178, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 179, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 181, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'assign', file, line: 227, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'consulting := true', field: 'consulting' },
+  /* 14 */ { kind: 'when', file, line: 270, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 15 */ { kind: 'assign', file, line: 271, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 16 */ { kind: 'if', file, line: 275, column: 8, text: 'config.reports' },
+  /* 17 */ { kind: 'assign', file, line: 282, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 18 */ { kind: 'assign', file, line: 283, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 19 */ { kind: 'if', file, line: 73, column: 8, text: 'config.floating' },
+  /* 20 */ { kind: 'assign', file, line: 74, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 21 */ { kind: 'assign', file, line: 75, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 22 */ { kind: 'if', file, line: 77, column: 8, text: 'granted()' },
+  /* 23 */ { kind: 'if', file, line: 79, column: 8, text: 'owners - { self } != {}' },
+  /* 24 */ { kind: 'assign', file, line: 81, column: 35, text: 'round := round + incarnation', field: 'round' },
+  /* 25 */ { kind: 'when', file, line: 84, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 26 */ { kind: 'assign', file, line: 85, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 27 */ { kind: 'assign', file, line: 88, column: 20, text: 'isUnsure := false', field: 'isUnsure' },
+  /* 28 */ { kind: 'when', file, line: 90, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
+  /* 29 */ { kind: 'assign', file, line: 91, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 30 */ { kind: 'assign', file, line: 131, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 31 */ { kind: 'if', file, line: 132, column: 8, text: 'retry <= config.retries' },
+  /* 32 */ { kind: 'when', file, line: 143, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
+  /* 33 */ { kind: 'assign', file, line: 144, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 34 */ { kind: 'if', file, line: 145, column: 8, text: 'acked == others()' },
+  /* 35 */ { kind: 'when', file, line: 148, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
+  /* 36 */ { kind: 'assign', file, line: 150, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 37 */ { kind: 'when', file, line: 156, column: 10, text: 'unheard == {} and not consulting', reason: 'this site may be about to have the ticket' },
+  /* 38 */ { kind: 'when', file, line: 157, column: 10, text: 'granted() or not isUnsure', reason: 'this site\'s cluster may have the ticket' },
+  /* 39 */ { kind: 'when', file, line: 161, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
+  /* 40 */ { kind: 'if', file, line: 167, column: 8, text: 'owner == Some(peer)' },
+  /* 41 */ { kind: 'assign', file, line: 167, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 42 */ { kind: 'when', file, line: 169, column: 10, text: 'peer in unheard and answered in { round, 0 }', reason: 'no grant waits for this answer' },
+  /* 43 */ { kind: 'assign', file, line: 170, column: 5, text: 'unheard := if owners == {} then unheard - { peer } else {}', field: 'unheard' },
+  /* 44 */ { kind: 'when', file, line: 171, column: 10, text: 'unheard == {}', reason: 'another site may have the ticket' },
+  /* 45 */ { kind: 'if', file, line: 173, column: 8, text: 'owners == {}' },
+  /* 46 */ { kind: 'if', file, line: 185, column: 8, text: 'granted()' },
+  /* 47 */ { kind: 'assign', file, line: 197, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 48 */ { kind: 'if', file, line: 199, column: 8, text: 'granted()' },
+  /* 49 */ { kind: 'if', file, line: 199, column: 46, text: 'known' },
+  /* 50 */ { kind: 'if', file, line: 205, column: 8, text: 'not self in config.sites' },
+  /* 51 */ { kind: 'if', file, line: 207, column: 15, text: 'granted() and not revoking' },
+  /* 52 */ { kind: 'if', file, line: 209, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 53 */ { kind: 'if', file, line: 211, column: 15, text: 'not principal' },
+  /* 54 */ { kind: 'if', file, line: 213, column: 15, text: 'immediate or config.sites == { self }' },
+  /* 55 */ { kind: 'assign', file, line: 216, column: 7, text: 'unheard := config.sites - { self }', field: 'unheard' },
+  /* 56 */ { kind: 'assign', file, line: 217, column: 7, text: 'round := round + 1', field: 'round' },
+  /* 57 */ { kind: 'assign', file, line: 224, column: 5, text: 'unheard := {}', field: 'unheard' },
+  /* 58 */ { kind: 'when', file, line: 233, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 59 */ { kind: 'assign', file, line: 234, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 60 */ { kind: 'assign', file, line: 248, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 61 */ { kind: 'when', file, line: 249, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
+  /* 62 */ { kind: 'if', file, line: 250, column: 8, text: 'not willing' },
+  /* 63 */ { kind: 'if', file, line: 250, column: 41, text: 'changed and not revoking' },
+  /* 64 */ { kind: 'if', file, line: 254, column: 8, text: 'granted()' },
+  /* 65 */ { kind: 'if', file, line: 256, column: 10, text: 'revoking' },
+  /* 66 */ { kind: 'if', file, line: 257, column: 15, text: 'owners == {}' },
+  /* 67 */ { kind: 'when', file, line: 264, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 68 */ { kind: 'if', file, line: 265, column: 8, text: 'granted()' },
+  /* 69 */ { kind: 'if', file, line: 266, column: 8, text: 'not granted()' },
+  /* 70 */ { kind: 'when', file, line: 278, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -808,7 +812,7 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
 export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   hears: MemberStarted
     | GrantFound
-    | GrantSought
+    | SearchEnded
     | Resume
     | ShutDown
     | GrantTicket
@@ -854,7 +858,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   hears: [
     MemberStartedShape,
     GrantFoundShape,
-    GrantSoughtShape,
+    SearchEndedShape,
     ResumeShape,
     ShutDownShape,
     GrantTicketShape,

@@ -228,8 +228,8 @@ export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
  */
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
-/** The search for a manual grant in the site's cluster has begun or ended. */
-export type GrantSought = Rec & { readonly kind: 'GrantSought'; readonly isOngoing: boolean }
+/** The search for a manual grant in the site's cluster has ended. */
+export type SearchEnded = Rec & { readonly kind: 'SearchEnded' }
 
 /**
  * The first revocation has found a grant that an operator made by hand, and has left it. A further one ends it without the loss policy.
@@ -621,12 +621,7 @@ export const GrantFoundShape: RecordShape = {
   fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
 }
 
-export const GrantSoughtShape: RecordShape = {
-  kind: 'record',
-  name: 'GrantSought',
-  tag: true,
-  fields: [{ name: 'isOngoing', shape: { kind: 'bool' } }],
-}
+export const SearchEndedShape: RecordShape = { kind: 'record', name: 'SearchEnded', tag: true, fields: [] }
 
 export const HandGrantFoundShape: RecordShape = { kind: 'record', name: 'HandGrantFound', tag: true, fields: [] }
 

@@ -32,12 +32,12 @@ import { type Shutdown, ShutdownShape, absenceBy } from '../ticket/cib-writer.ts
 import {
   type GrantFound,
   GrantFoundShape,
-  type GrantSought,
-  GrantSoughtShape,
   type LongPromise,
   LongPromiseShape,
   type Resume,
   ResumeShape,
+  type SearchEnded,
+  SearchEndedShape,
   type WriteTicket,
   WriteTicketShape,
 } from '../ticket/messages.ts'
@@ -144,11 +144,11 @@ export const TakeOverShape: RecordShape = {
   fields: [{ name: 'survey', shape: ClusterSurveyShape }, { name: 'settings', shape: StoredSettingsShape }],
 }
 
-const GrantSought$ = maker<GrantSought>('kind', 'isOngoing')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition', 'leftActive')
 const GrantFound$ = maker<GrantFound>('kind', 'term', 'validFor')
 const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
 const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor', 'inUse', 'promise')
+const SearchEnded$ = maker<SearchEnded>('kind')
 
 /** Longer than any lease. `Ticket` shortens it to `expire`. */
 export const unknownLease: number = 3600000000
@@ -196,18 +196,11 @@ function copy(state: SiteSurveyState): Open<SiteSurveyState> {
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string): Reaction<SiteSurveyWork> {
   return match<string, Reaction<SiteSurveyWork>>(name)
-    .with('start', () => x => onStart(x))
+    .with('start', () => () => {})
     .with('ClusterSurveyed', () => (x, { body }) => onClusterSurveyed(x, body as ClusterSurveyed))
     .with('WriteTicket', () => (x, { body }) => onWriteTicket(x, body as WriteTicket))
     .with('TakeOver', () => (x, { body }) => onTakeOver(x, body as TakeOver))
     .otherwise(() => ignoring('not handled here'))
-}
-
-function onStart(x: SiteSurveyWork): void {
-  const { state } = x
-  if (x.asked(1, state.searching)) {
-    x.emit(GrantSought$({ kind: 'GrantSought', isOngoing: true }))
-  }
 }
 
 function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
@@ -221,11 +214,11 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
   } else {
     x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition, leftActive: false }))
     // the node may have missed a grant or a revoke
-    if (!x.asked(2, state.searching && survey.synchronized && canRun(survey.partition))) return x.refuse(2)
-    if (x.asked(3, survey.grant !== null)) {
+    if (!x.asked(1, state.searching && survey.synchronized && canRun(survey.partition))) return x.refuse(1)
+    if (x.asked(2, survey.grant !== null)) {
       x.emit(GrantFound$({ kind: 'GrantFound', term: 0, validFor: 0 }))
     }
-    if (x.asked(4, survey.grant !== null || subset(survey.partition.configured, survey.partition.members))) {
+    if (x.asked(3, survey.grant !== null || subset(survey.partition.configured, survey.partition.members))) {
       endSearch(x)
     }
   }
@@ -236,7 +229,7 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
-  if (x.asked(5, granted && state.searching)) {
+  if (x.asked(4, granted && state.searching)) {
     endSearch(x)
   }
 }
@@ -266,7 +259,7 @@ function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver
 function endSearch(x: SiteSurveyWork): void {
   const { state } = x
   state.searching = x.wrote(0, false)
-  x.emit(GrantSought$({ kind: 'GrantSought', isOngoing: false }))
+  x.emit(SearchEnded$({ kind: 'SearchEnded' }))
 }
 
 const settings: Settings<SiteSurveyConfig> = {
@@ -282,12 +275,11 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'searching := false', field: 'searching' },
-  /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'searching' },
-  /* 2 */ { kind: 'when', file, line: 62, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
-  /* 3 */ { kind: 'if', file, line: 63, column: 12, text: 'it.grant != None' },
-  /* 4 */ { kind: 'if', file, line: 65, column: 12, text: 'it.grant != None or it.partition.configured subset it.partition.members' },
-  /* 5 */ { kind: 'if', file, line: 71, column: 8, text: 'granted and searching' },
+  /* 0 */ { kind: 'assign', file, line: 50, column: 5, text: 'searching := false', field: 'searching' },
+  /* 1 */ { kind: 'when', file, line: 59, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
+  /* 2 */ { kind: 'if', file, line: 60, column: 12, text: 'it.grant != None' },
+  /* 3 */ { kind: 'if', file, line: 62, column: 12, text: 'it.grant != None or it.partition.configured subset it.partition.members' },
+  /* 4 */ { kind: 'if', file, line: 68, column: 8, text: 'granted and searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
@@ -301,7 +293,7 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
 
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
-  emits: GrantSought | PartitionIs | GrantFound | Restore | Resume,
+  emits: SearchEnded | PartitionIs | GrantFound | Restore | Resume,
   messages: never,
 }> = {
   kind: 'machine',
@@ -315,7 +307,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   receives: [],
   hears: [ClusterSurveyedShape, WriteTicketShape, TakeOverShape],
   sends: [],
-  emits: [GrantSoughtShape, PartitionIsShape, GrantFoundShape, RestoreShape, ResumeShape],
+  emits: [SearchEndedShape, PartitionIsShape, GrantFoundShape, RestoreShape, ResumeShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

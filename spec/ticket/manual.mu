@@ -12,7 +12,7 @@
 
 use ticket/messages: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
   GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
-  SiteReported, GrantFound, GrantSought, Resume, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
+  SiteReported, GrantFound, SearchEnded, Resume, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
 use ticket/members/signals: MemberStarted
 
 /// This member knows of more than one site that claims the ticket.
@@ -30,6 +30,8 @@ machine ManualTicket {
     /// Whether the member runs as a resource of its site's cluster. It then discards the stored owners at start, and learns from
     /// `Resume` whether its site has the grant.
     floating: bool = false
+    /// Whether `SiteSurvey` looks for the grant in the site's cluster, from the start until `SearchEnded`.
+    searches: bool = false
     /// The address of each member, for reports about traces. The protocol does not use it.
     addresses: map<Node, text> = {}
   }
@@ -54,7 +56,7 @@ machine ManualTicket {
     /// Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
     principal: bool = true
     /// The site's cluster may have a grant that this member has forgotten.
-    isUnsure: bool = false
+    isUnsure: bool = config.searches
   }
   timer retryTimeout as "again" = config.timeout
   timer answers = config.timeout
@@ -83,7 +85,7 @@ machine ManualTicket {
     term := max(term, theirs)
     acquire()
   }
-  on GrantSought(isOngoing) { isUnsure := isOngoing }
+  on SearchEnded { isUnsure := false }
   on Resume(revoking: wasRevoking, validFor) {
     when validFor > 0s else "the site does not have the grant"
     revoking := wasRevoking

@@ -119,8 +119,8 @@ signal SiteReported(status: SiteStatus)
 signal SiteUnavailable
 /// At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
 signal GrantFound(term: int, validFor: duration)
-/// The search for a manual grant in the site's cluster has begun or ended.
-signal GrantSought(isOngoing: bool)
+/// The search for a manual grant in the site's cluster has ended.
+signal SearchEnded
 /// The first revocation has found a grant that an operator made by hand, and has left it. A further one ends it without the loss policy.
 signal HandGrantFound
 /// Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of

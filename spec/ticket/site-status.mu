@@ -2,7 +2,7 @@
 /// a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
 /// and `Resume`). It sends no messages. `GrantSearch`, `RegistryMoves` and the models derived from `OutageRules` include it.
 
-use ticket/messages: GrantFound, GrantSought, LongPromise, Resume, WriteTicket
+use ticket/messages: GrantFound, LongPromise, Resume, SearchEnded, WriteTicket
 use ticket/bids: Bid
 use ticket/candidacy: Partition, PartitionIs, Restore, canRun
 use ticket/cib-writer: Shutdown, absenceBy
@@ -46,12 +46,9 @@ machine SiteSurvey {
     searching: bool = config.searches
   }
 
-  on start {
-    if searching { emit GrantSought(isOngoing: true) }
-  }
   routine endSearch() {
     searching := false
-    emit GrantSought(isOngoing: false)
+    emit SearchEnded
   }
 
   on ClusterSurveyed(survey, shutdown) {

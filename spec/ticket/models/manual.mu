@@ -89,7 +89,7 @@ const noAnswer: ClusterSurvey? = None
 /// All members have lost their state. The cluster of site 3 still has the grant, and may be down for any time.
 model ManualForgotten {
   nodes sites: 3 of SurveyedSite {
-    ManualTicket { sites: { 1, 2, 3 }, retries: 0 },
+    ManualTicket { sites: { 1, 2, 3 }, retries: 0, searches: true },
     Forwarder { retries: 0 },
     SiteSurvey { manual: true, searches: true }
   }
@@ -104,4 +104,25 @@ model ManualForgotten {
   sometimes hearsOfSecond: 1.unheard == { 3 }
   sometimes learns: 1.owners == { 3 }
   expect holds, distinct 401_001
+}
+
+/// The owner's member restarts with its stored grant, which ends its search at once. The ticket is then revoked.
+model ManualRestartedOwner {
+  nodes sites: 2 of SurveyedSite {
+    ManualTicket { sites: { 1, 2 }, retries: 0, searches: true },
+    Forwarder { retries: 0 },
+    SiteSurvey { manual: true, searches: true }
+  }
+  world {
+    links datagram
+    timers early <= 0
+    kills <= 1
+    operator ClusterSurveyed(survey in { withoutGrant }, shutdown in { None }) at { 2 } <= 1
+    operator GrantTicket(immediate in { false }) at { 1 } <= 1
+    operator RevokeTicket at { 1 } <= 1
+  }
+  /// A member that doubts gives no answer, and only the end of its search can end that.
+  always doubtEnds: forall n in sites: n.up and n.isUnsure implies n.searching
+  sometimes searchEnds: 1.up and not 1.searching
+  expect holds, distinct 7_206
 }

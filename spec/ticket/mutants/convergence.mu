@@ -7,7 +7,7 @@ use ticket/cib-writer: TicketWriter
 use ticket/manual: ManualTicket
 use ticket/site-status: SiteSurvey
 use ticket/models/grant-search: FloatingStart, GrantSearch, GrantTakeOver, RevokedGrantSearch
-use ticket/models/manual: ManualForgotten, ManualGrantedAgain, ManualGrantedTwice
+use ticket/models/manual: ManualForgotten, ManualGrantedAgain, ManualGrantedTwice, ManualRestartedOwner
 use ticket/models/site-outages: OutageInMaintenance, OutageMemberRestarts, OutageSiteShutDown, OutageAfterReboot,
   OutageEverywhere
 use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedGrant, ConvergesAfterSiteMissedGrant,
@@ -97,6 +97,12 @@ mutant SearchesBeforeExchange of SiteSurvey on GrantSearch, RevokedGrantSearch {
 mutant SearchEndsWithQuorum of SiteSurvey on GrantSearch {
   change `it.partition.configured subset it.partition.members` to `true`
   caught by concludesTruly
+}
+
+/// A member that starts with its grant doubts for good, so after a revoke it answers no other site.
+mutant KeepsDoubting of SiteSurvey on ManualRestartedOwner {
+  change `if granted and searching { endSearch() }` to `if granted { searching := false }`
+  caught by doubtEnds
 }
 
 /// A member without state denies a manual grant before it has read its cluster.

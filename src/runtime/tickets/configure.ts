@@ -73,9 +73,10 @@ export function ticketNode(
       ({ automatic, name, equal, value }) => rec({ byOperator: !automatic, name, equal, value }),
     ),
   )
+  const searches = manual && watches && !floating
   const configs: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
     ...(manual
-      ? { ManualTicket: common }
+      ? { ManualTicket: { ...common, searches } }
       : {
           Ticket: {
             ...common,
@@ -99,7 +100,7 @@ export function ticketNode(
     },
     Forwarder: { timeout, retries: keeps === 'Registry' ? retries : 0 },
     TicketWriter: { enabled: reports, reads: !floating, leased: !manual, patience: expire },
-    SiteSurvey: { manual, searches: manual && watches && !floating },
+    SiteSurvey: { manual, searches },
     RegistryMembers: {
       busyInterval: timeout,
       idleInterval: Math.min(60_000, renewalFreq),

@@ -137,3 +137,9 @@ test('a resource that outlives the lease is reported, even where an overlap woul
   expect((await runSchedule(trial, faults)).violation).toBeUndefined()
   expect((await runSchedule({ ...trial, spec: waiting }, faults)).violation?.property).toBe('stopsWithoutTicket')
 })
+
+test('a manual ticket moves after a restart of the member that owns it', async () => {
+  const moves = [command(20_000, 'revoke', 'a1'), command(40_000, 'grant', 'b1')]
+  const log = await play(sites({ manual: true }), signal(10_000, 'sigterm', 'booth', 'a1', 1000), ...moves)
+  expect(log).toMatch(failsOver)
+})

@@ -74,7 +74,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'HandGrantFound', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',
-    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound', 'Serving', 'StoppingWithoutCib', 'GrantSought',
+    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound', 'Serving', 'StoppingWithoutCib', 'SearchEnded',
   ],
 }
 
