@@ -123,7 +123,15 @@ async function manualWiped(sites: Sites): Promise<void> {
   const winners = [a, b].filter((_, i) => grants[i]?.ok)
   sites.expect(`at most one succeeds: ${grants.map(one => one.output).join(' ')}`, winners.length < 2)
   if (winners.length === 0) await sites.succeeds(a, 'grant')
-  await sites.runsAt([winners[0] ?? a])
+  const [owner, other] = winners[0] === b ? [b, a] : [a, b]
+  await sites.runsAt([owner])
+
+  sites.note("the owner's member restarts with its state, and the ticket then moves")
+  await owner.signal('member', 'KILL')
+  await sites.startMember(owner)
+  await sites.succeeds(owner, 'revoke')
+  await sites.succeeds(other, 'grant')
+  await sites.runsAt([other])
 }
 
 type Fault = (sites: Sites, host: Host) => Promise<() => Promise<unknown>>
