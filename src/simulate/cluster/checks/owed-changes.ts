@@ -24,6 +24,8 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
   /** The machines whose disks have the last acknowledged change. */
   const copies = new Map<Site, Set<Machine>>()
   const founders = new Map<Site, InForce['ring']>()
+  /** The daemon that has founded the cluster on each machine. A wiped successor repeats the ids of its rings. */
+  const foundingDaemons = new Map<Machine, Process>()
   // A folder that has never had the CIB cannot be told from one that was lost.
   const [witnesses, forgetful] = [new WeakSet<Process>(), new Set(world.machines)]
   /** The daemons that have got their first CIB on a sick disk. */
@@ -51,9 +53,11 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     if (forgetful.delete(machine) && isSick) unsaved.add(process)
     if (!isSick) unsaved.delete(process)
     if (revision.epoch === 0 && revision.ring.seq === ring.seq) {
-      if (copies.has(site) || !same(founders.get(site) ?? ring, ring))
+      const isSuccessor = (foundingDaemons.get(machine) ?? process) !== process
+      if (copies.has(site) || isSuccessor || !same(founders.get(site) ?? ring, ring))
         excuse(site, 'a ring of empty folders has founded a second cluster')
       founders.set(site, ring)
+      foundingDaemons.set(machine, process)
     }
     if (!isSick) copies.get(site)?.add(machine)
     const apart = site.machines.filter(one => one.on && !membersAt(machine)?.has(one.nodeid))
