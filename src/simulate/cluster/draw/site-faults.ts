@@ -13,14 +13,14 @@ interface Sites {
   readonly primary: readonly string[]
   readonly backup: readonly string[]
 }
-interface Stage extends Sites {
+interface TimedSites extends Sites {
   /** The owner's lease, and the wait that follows it. The backup tries to take over only if a fault lasts longer. */
   readonly takeover: number
   readonly lease: number
   /** The resources of the owner's site that do not depend on the ticket. */
   readonly independent: readonly string[]
 }
-type Episode = (r: Random, at: number, stage: Stage) => Fault[]
+type TimedSequence = (r: Random, at: number, sites: TimedSites) => Fault[]
 type Sequence = (r: Random, at: number, sites: Sites) => Fault[]
 
 /** Selects a site's first node, which stands for its booth member. */
@@ -80,7 +80,7 @@ const changeReplicated: Sequence = (r, at, { primary }) => {
 }
 
 /** The owner has to give up the ticket, while an action is slow or fails. Its nodes, or a member that then forgets its state, may restart. */
-const slowHandover: Episode = (r, at, { primary, backup, takeover }) => {
+const slowHandover: TimedSequence = (r, at, { primary, backup, takeover }) => {
   const owner = member(primary)
   const long = { ms: takeover + r.between(5000, 35_000) }
   const hindrance = r.pick<Pick<Fault, 'kind' | 'action'>>([
@@ -105,7 +105,7 @@ const slowHandover: Episode = (r, at, { primary, backup, takeover }) => {
 }
 
 /** A site is cut off while a resource that does not depend on the ticket is stuck in an action. */
-const cutWhileStuck: Episode = (r, at, { primary, takeover, independent }) => {
+const cutWhileStuck: TimedSequence = (r, at, { primary, takeover, independent }) => {
   if (independent.length === 0) return []
   const subject = r.pick(independent)
   return [
@@ -117,7 +117,7 @@ const cutWhileStuck: Episode = (r, at, { primary, takeover, independent }) => {
 }
 
 /** The sites lose each other, but not the arbitrator. A member restarts, perhaps without its state, and the backup is asked to take over. */
-const rivalGrant: Episode = (r, at, { primary, backup }) => {
+const rivalGrant: Sequence = (r, at, { primary, backup }) => {
   const [owner = '', rival = ''] = [...member(primary), ...member(backup)]
   const ms = r.between(35_000, 60_000)
   const cut = (from: string, to: string, after = 0): Fault => ({
@@ -139,7 +139,7 @@ const rivalGrant: Episode = (r, at, { primary, backup }) => {
 }
 
 /** The backup returns from a long cut just as the owner is cut off. Another member restarts at that moment, most often without its state. */
-const shiftingMajority: Episode = (r, at, { primary, backup, takeover, lease }) => {
+const shiftingMajority: TimedSequence = (r, at, { primary, backup, takeover, lease }) => {
   const back = at + takeover + r.between(3000, 12_000)
   const [kind, on] = [
     r.pick(['state-lost', 'state-lost', 'kill'] as const),
@@ -158,7 +158,7 @@ const shiftingMajority: Episode = (r, at, { primary, backup, takeover, lease }) 
 }
 
 /** The backup returns from a long cut while the owner, which has lost the arbitrator too and thus its lease, is still stopping. */
-const returnDuringStop: Episode = (r, at, { primary, backup, takeover, lease }) => {
+const returnDuringStop: TimedSequence = (r, at, { primary, backup, takeover, lease }) => {
   const back = at + takeover + r.between(3000, 12_000)
   const meanwhile = { at: back - lease + r.between(0, 4000), ms: lease + r.between(15_000, 35_000) }
   return [
@@ -169,7 +169,7 @@ const returnDuringStop: Episode = (r, at, { primary, backup, takeover, lease }) 
 }
 
 /** One site is cut off for longer than a lease, perhaps in the middle of a renewal. The backup may be asked to take over meanwhile. */
-const isolation: Episode = (r, at, { primary, backup, takeover }) => [
+const isolation: TimedSequence = (r, at, { primary, backup, takeover }) => [
   {
     at,
     kind: 'partition',
@@ -191,7 +191,7 @@ const isolation: Episode = (r, at, { primary, backup, takeover }) => [
 ]
 
 /** The owner's machines are paused for longer than a lease, and the service may not survive that. */
-const pausedOwner: Episode = (r, at, { primary, takeover }) => {
+const pausedOwner: TimedSequence = (r, at, { primary, takeover }) => {
   const ms = takeover + r.between(-5000, 40_000)
   return [
     { at, kind: 'pause', action: r.pick(pauseModes), on: r.pick([primary, primary, member(primary)]), ms },
