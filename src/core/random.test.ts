@@ -44,3 +44,8 @@ test('chance is about as frequent as it says', () => {
   expect(hits).toBeGreaterThan(4700)
   expect(hits).toBeLessThan(5300)
 })
+
+test('the forks of forks differ from seed to seed', () => {
+  const streams = Array.from({ length: 20_000 }, (_, seed) => random(seed).fork(2).fork(106))
+  expect(new Set(streams.map(r => `${r.next()} ${r.next()}`)).size).toBeGreaterThan(19_990)
+})

@@ -14,8 +14,9 @@ export interface Random {
 
 /** sfc32 by Chris Doty-Humphrey: 128 bits of state, small, and good enough for any test we run. */
 export function random(seed: number): Random {
+  const high = mix(Math.floor(seed / 0x1_0000_0000) >>> 0)
   let a = mix(seed >>> 0)
-  let b = mix(Math.floor(seed / 0x1_0000_0000) >>> 0)
+  let b = high
   let c = 0x9e3779b9 | 0
   let counter = 1
 
@@ -40,7 +41,8 @@ export function random(seed: number): Random {
       if (items.length === 0) throw new RangeError('nothing to pick from')
       return items[between(0, items.length - 1)] as (typeof items)[number]
     },
-    fork: label => random(mix(seed ^ mix(label + 0x51ed270b)) * 0x10_0000 + (label & 0xf_ffff)),
+    // Most bits of a fork's own seed lie above the 32 that `^` reads.
+    fork: label => random(mix(seed ^ high ^ mix(label + 0x51ed270b)) * 0x10_0000 + (label & 0xf_ffff)),
   }
 }
 
