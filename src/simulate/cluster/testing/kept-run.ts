@@ -8,7 +8,7 @@ import type { Scheduled } from '../variants.ts'
 /** What a seed once drew: the set-up, and its whole schedule, the shrunk one or both. `seed` still determines the timing. */
 export interface KeptRun {
   readonly seed: number
-  /** A variant of the seed has its own timing. */
+  /** Replaces the seed of the timing, in a variant, or if the seed's own timing no longer leads to the situation. */
   readonly timing?: number
   readonly setup: Setup
   readonly records?: boolean
