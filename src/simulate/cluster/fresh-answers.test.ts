@@ -109,6 +109,12 @@ test.each(['suspend', 'hidden'])(
   },
 )
 
+test('a start whose agent was called just before a pause counts as a service that resumes', async () => {
+  const { property, log } = await play({ ...keptTrial('resumed-site', spec), timing: 9 })
+  expect(property).toBeUndefined()
+  expect(log).toMatch(/end of pause.*\n.*a1: \[shop is active\]\n.*b1: \[still has shop/)
+})
+
 test('without the doubt after a step of its clock, it does', async () => {
   const trusts = await mutant('Controller', 'isActivation(job) and awaitsRenewal(job)', 'false')
   const trial = keptTrial('resumed-site', trusts)

@@ -156,6 +156,8 @@ export interface RunningAgent {
   readonly instance: string | undefined
   readonly timeout: number
   readonly kill: () => void
+  /** It has stood still with its machine. */
+  wasPaused?: true
 }
 
 /** One incarnation of a daemon. */

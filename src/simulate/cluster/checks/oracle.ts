@@ -90,7 +90,9 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
     }
     checkOpposites(world, machine, resource, promoted)
     const holders = holdersOf(isShared(world, resource, promoted) ? world : site, resource, promoted)
-    for (const other of holders.filter(one => one.site !== site && (excuses(one) || isBlind(site)))) {
+    // An agent that was called before a pause resumes with its machine, and may act before any daemon runs.
+    const resumes = [...machine.agents].some(one => one.instance === resource && one.wasPaused)
+    for (const other of holders.filter(one => one.site !== site && (excuses(one) || isBlind(site) || resumes))) {
       excused++
       world.log(other.name, `[still has ${resource}: the faults exceed the assumptions]`)
       sendSignal(allSites, { kind: 'Deactivated', role }, other.index)

@@ -103,7 +103,10 @@ function run(
     }
     function proceed(): void {
       if (!machine.agents.has(agent)) return
-      if (machine.paused) return void machine.paused.push(proceed)
+      if (machine.paused) {
+        agent.wasPaused = true
+        return void machine.paused.push(proceed)
+      }
       if (!process.alive && abandoned && world.setup.agentsDie) {
         kill()
         return void abandoned()
