@@ -3,13 +3,13 @@
 /** The hash of each machine and monitor, by module and name. */
 export const $hashes = {
   'cluster/attributes.Attributes': '51d3d364fe015b178e2919f4eebfdf75c4316ddd1e6595f826cb6a4cfecd0369',
-  'cluster/controller.Controller': '5d86d3abcee3fd2645eedc25d1f669600defefea321d2c4c1e602eda562c2bd9',
+  'cluster/controller.Controller': '7f0dd725ff96e48a69fa41b3a2f56aa46d619bed5c66f06c73aa1ae60d47daa6',
   'cluster/disruptions.NoNeedlessDisruption': '36f5a398dfaadbb0b7b3dfcda652f8c9722b6e397564beb5fc39fcce3983bb8e',
   'cluster/dry-runs.DryRunHolds': 'e6bf6045bea9d4f5819747d47fb6ed3112ab0e84bc6489a0369ec671ab83f5ca',
   'cluster/executor.Executor': 'd307050b08f1401490ad4b22c898d6dd13a4f2825efdab0afc3cea6e8a5d48e8',
   'cluster/fence-history.FenceHistory': 'bd5702b5cdb97ff08e4908f272e3855ffc709dd97dd74e9cb70d9e44c3ba407e',
   'cluster/fence-scheduler.FenceScheduler': 'eeab46dd7871a78f780d262405d8c996af7b35ca69317783590a77af4f58bee1',
-  'cluster/fencer.Fencer': '65853c5e44e5da626e03798f387af4b7e03165ed62741a827927aa70dc1e31e8',
+  'cluster/fencer.Fencer': '93a3589404b44e5ed046cbf495cd2fad55d403c11cf65b42f1f3d01f5683745b',
   'cluster/inheritance.Inheritance': '5a769fbb215ffb2c256f5ac3d6f23eb2d84d4a141ec070b2795cb93188ce6ac3',
   'cluster/leases.Leases': '7a31c57be3f023ca777c4ee56c8952cbec080599c7c38e05d25a1e4075aa9734',
   'cluster/models/abstract-ring.Room': '15cc01abd82272785f71f27b0480494cb5db71b0328b2c0306d95621c84bbc10',

@@ -352,6 +352,7 @@ import {
   activeIn,
   asFenced,
   asLost,
+  asOffline,
   asOnline,
   asShutDown,
   fromAbsences,
@@ -764,6 +765,10 @@ export interface ControllerState {
   readonly own: NodeHistory
   /** Local. Nodes that this node has fenced, until the result is delivered or included in a report. */
   readonly fenced: SortedSet<NodeId>
+  /**
+   * Local. In a cluster with unfencing, the nodes that this node has fenced since it was last on a ring with another.
+   */
+  readonly fencedAlone: SortedSet<NodeId>
   /** Replicated. The transition's `priority-fencing-delay` for each host, in seconds. */
   readonly delays: SortedMap<number, number>
   /** Replicated. An attempt to unfence a node has failed on this ring. */
@@ -950,6 +955,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     resetUnproven: false,
     own: emptyHistory,
     fenced: emptySet<NodeId>(),
+    fencedAlone: emptySet<NodeId>(),
     delays: emptyMap<number, number>(),
     unfencingFailed: false,
     deadManFailed: false,
@@ -1029,6 +1035,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     resetUnproven: state.resetUnproven,
     own: state.own,
     fenced: state.fenced,
+    fencedAlone: state.fencedAlone,
     delays: state.delays,
     unfencingFailed: state.unfencingFailed,
     deadManFailed: state.deadManFailed,
@@ -1320,7 +1327,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(344, alter(state.replica, { cluster }))
+  state.replica = x.wrote(348, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1331,15 +1338,18 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(345, emptySet<NodeId>())
+  state.members = x.wrote(349, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(346, installed)
-  state.members = x.wrote(347, all)
+  state.ring = x.wrote(350, installed)
+  state.members = x.wrote(351, all)
+  if (x.asked(352, size(all) > 1)) {
+    endSolitude(x)
+  }
 }
 
 /**
@@ -1349,15 +1359,15 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  */
 function onSynchronized(x: ControllerWork, { cluster, changed, verdict, protocol }: Synchronized): void {
   const { state } = x
-  state.hasEarlierRelease = x.wrote(348, !knowsAuthority(protocol))
-  state.ringVerdict = x.wrote(349, verdict)
+  state.hasEarlierRelease = x.wrote(353, !knowsAuthority(protocol))
+  state.ringVerdict = x.wrote(354, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(350, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(355, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1370,12 +1380,12 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(351, now !== state.quorate)) return x.refuse(351) // the value is unchanged
-  state.quorate = x.wrote(352, now)
-  if (x.asked(353, has(keysOf(state.reports), self))) {
+  if (!x.asked(356, now !== state.quorate)) return x.refuse(356) // the value is unchanged
+  state.quorate = x.wrote(357, now)
+  if (x.asked(358, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
-  if (x.asked(354, !now)) {
+  if (x.asked(359, !now)) {
     reviewActivations(x)
   }
 }
@@ -1385,9 +1395,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    355,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(355)
+    360,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:255:18'),
+  )) return x.refuse(360)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1395,11 +1405,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(356, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(356)
-  state.unsavedSighting = x.wrote(357, null)
-  if (x.asked(358, state.reportAwaitsSave)) {
+  if (!x.asked(361, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(361)
+  state.unsavedSighting = x.wrote(362, null)
+  if (x.asked(363, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(359, state.quorumAwaitsSave)) {
+  } else if (x.asked(364, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1407,8 +1417,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(360, !established)) {
-    state.seen = x.wrote(361, emptyMap<NodeId, number>())
+  if (x.asked(365, !established)) {
+    state.seen = x.wrote(366, emptyMap<NodeId, number>())
   }
 }
 
@@ -1419,11 +1429,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    362,
+    367,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    363,
+    368,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1431,7 +1441,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(364, true)
+  state.mayBeOutdated = x.wrote(369, true)
 }
 
 /**
@@ -1442,50 +1452,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(365, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(370, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(366, same(theirs2, state.ring))) {
+      if (x.asked(371, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(367, has(keysOf(state.reports), from2))) {
+      if (x.asked(372, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(368, has(keysOf(state.reports), from2))) {
+      if (x.asked(373, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(369, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(374, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(370, same(theirs3, state.ring))) {
+      if (x.asked(375, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(371, same(theirs4, state.ring))) {
-        if (x.asked(372, fencer === self)) {
+      if (x.asked(376, same(theirs4, state.ring))) {
+        if (x.asked(377, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1493,7 +1503,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(373, has(keysOf(state.reports), from2))) {
+      if (x.asked(378, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1521,27 +1531,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(374, done2)) {
+      if (x.asked(379, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(375, holdsUpDeadMan(x, node2))) {
+      if (x.asked(380, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(376, done3)) {
+      if (x.asked(381, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(377, !state.unfencingFailed)) {
+      if (x.asked(382, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1553,7 +1563,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(378, has(keysOf(state.reports), from2))) {
+      if (x.asked(383, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1561,15 +1571,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(379, same(theirs, state.ring))) {
+      if (x.asked(384, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(380, same(theirs2, state.ring))) {
-        if (x.asked(381, fencer === self)) {
+      if (x.asked(385, same(theirs2, state.ring))) {
+        if (x.asked(386, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1577,7 +1587,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(382, has(keysOf(state.reports), from2))) {
+      if (x.asked(387, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1589,14 +1599,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(383, same(theirs3, state.ring))) {
+      if (x.asked(388, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(384, same(theirs4, state.ring))) {
+      if (x.asked(389, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1607,7 +1617,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(385, same(theirs5, state.ring))) {
+      if (x.asked(390, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1634,14 +1644,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(386, probes)
-  state.survived = x.wrote(387, sameBoot)
+  state.inherited = x.wrote(391, probes)
+  state.survived = x.wrote(392, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(388, true)
+  state.resetUnproven = x.wrote(393, true)
   doubtOwnRoles(x)
 }
 
@@ -1659,12 +1669,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    389,
+    394,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(389)
-  state.own = x.wrote(390, afterResult(x, state.own, job, ending))
+  )) return x.refuse(394)
+  state.own = x.wrote(395, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1673,33 +1683,35 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  * (spec/cluster/controller/fencing.mu)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
-  const { state } = x
-  if (x.asked(391, done2 && action !== 'on')) {
-    state.fenced = x.wrote(392, union(state.fenced, setOf<NodeId>([node])))
+  const { self, state } = x
+  if (!x.asked(396, done2 && action !== 'on')) return x.refuse(396) // no node was fenced
+  state.fenced = x.wrote(397, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(398, tracksSurvivors(x) && size(state.members) <= 1)) {
+    state.fencedAlone = x.wrote(399, without(union(state.fencedAlone, setOf<NodeId>([node])), setOf<NodeId>([self])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(393, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(400, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(394, has(state.rebooting, node) && has(state.members, node))) return x.refuse(394)
+  if (!x.asked(401, has(state.rebooting, node) && has(state.members, node))) return x.refuse(401)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(395, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(402, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(396, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(403, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1729,7 +1741,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(397, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(404, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1740,14 +1752,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(398, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+      if (x.asked(405, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
         setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:36:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(399, !has(online(x), node3))) {
+      if (x.asked(406, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1759,14 +1771,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(400, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(407, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(401, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(408, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1786,7 +1798,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(402, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(409, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1797,16 +1809,16 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
   const hasChanged = !same(tickets, state.replica.cluster.cib.tickets) || !same(unsure, state.doubtedTickets)
-  state.doubtedTickets = x.wrote(403, unsure)
-  if (x.asked(404, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(410, unsure)
+  if (x.asked(411, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
   forgetLapses(x, without(state.lapsed, keysOf(tickets)))
-  if (x.asked(405, hasChanged)) {
+  if (x.asked(412, hasChanged)) {
     reviewActivations(x)
   }
-  if (x.asked(406, state.phase === 'Acting')) {
+  if (x.asked(413, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1814,12 +1826,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(407, !same(written, state.attributes))) return x.refuse(407) // nothing has changed
+  if (!x.asked(414, !same(written, state.attributes))) return x.refuse(414) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(408, written)
+  state.attributes = x.wrote(415, written)
   // the first transition on this ring will use them
-  if (!x.asked(409, state.phase === 'Acting')) return x.refuse(409)
-  if (x.asked(410, !state.hasEarlierRelease && !affectsPlan(state.replica.cluster.cib, before2, written))) {
+  if (!x.asked(416, state.phase === 'Acting')) return x.refuse(416)
+  if (x.asked(417, !state.hasEarlierRelease && !affectsPlan(state.replica.cluster.cib, before2, written))) {
     countEvent(x)
     return
   }
@@ -1864,7 +1876,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(411, true)
+  state.held = x.wrote(418, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1875,13 +1887,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(412, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(412)
+  if (!x.asked(419, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(419)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:91:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:94:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      413,
+      420,
       hostOf(
         valueAt(
           state.steps,
@@ -1894,7 +1906,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(414, true)
+  state.held = x.wrote(421, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1917,12 +1929,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(415, state.held || !same(without2, state.unheard))) return x.refuse(415)
-  if (x.asked(416, !same(without2, state.unheard))) {
+  if (!x.asked(422, state.held || !same(without2, state.unheard))) return x.refuse(422)
+  if (x.asked(423, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(417, false)
-  state.unheard = x.wrote(418, without2)
+  state.held = x.wrote(424, false)
+  state.unheard = x.wrote(425, without2)
   afterEvent(x)
 }
 
@@ -1930,7 +1942,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(419, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(419)
+  if (!x.asked(426, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(426)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:31:5'),
@@ -1943,7 +1955,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(420, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(427, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1956,7 +1968,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(421, id === shutdownBarrierId)) return x.refuse(421) // the answer is for the runtime
+  if (!x.asked(428, id === shutdownBarrierId)) return x.refuse(428) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1964,7 +1976,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(422, state.phase === 'Acting')) {
+  if (x.asked(429, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1973,12 +1985,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(423, state.phase === 'Acting' && self === senior(x))) return x.refuse(423)
+  if (!x.asked(430, state.phase === 'Acting' && self === senior(x))) return x.refuse(430)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    424,
+    431,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1987,15 +1999,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = reading.utc < cib.now
-  if (x.asked(425, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(432, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    426,
+    433,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(426)
+  )) return x.refuse(433)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2028,21 +2040,21 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(427, sendsTicks(x))) return x.refuse(427) // another member keeps the time
+  if (!x.asked(434, sendsTicks(x))) return x.refuse(434) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(428, state.phase === 'Acting')) return x.refuse(428) // a new ring gets a transition anyway
+  if (!x.asked(435, state.phase === 'Acting')) return x.refuse(435) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/withdrawals.mu */
 function onLeasesLapsed(x: ControllerWork, { tickets }: LeasesLapsed): void {
   const { state } = x
-  state.lapsed = x.wrote(429, union(state.lapsed, tickets))
+  state.lapsed = x.wrote(436, union(state.lapsed, tickets))
   reviewActivations(x)
 }
 
@@ -2055,14 +2067,14 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
   for (const job of jobs.items) {
     const command = RunOperation$({ kind: 'Runs', host: place(x) ?? -1, job })
     if (x.asked(
-      430,
+      437,
       !same(withoutPendingOperation(state.own, job), state.own) ||
         state.phase === 'Acting' && has(state.index.flying, command),
     )) {
       x.emit(RenewRing$({ kind: 'RenewRing' }))
     }
     dropOwnPending(x, job)
-    if (x.asked(431, size(outcomesOf(state.own, job)) === 0)) {
+    if (x.asked(438, size(outcomesOf(state.own, job)) === 0)) {
       execute(x, jobFor(historyOf(state.own, job), taskMonitor, defaultOperationTimeout), null, -1)
     }
   }
@@ -2071,9 +2083,9 @@ function onActivationsWithdrawn(x: ControllerWork, { jobs }: ActivationsWithdraw
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(432, size(instances) !== 0)) return x.refuse(432) // nothing was left active
+  if (!x.asked(439, size(instances) !== 0)) return x.refuse(439) // nothing was left active
   state.roles = x.wrote(
-    433,
+    440,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2081,7 +2093,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(434, state.dissenter !== null)) {
+  if (x.asked(441, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2089,9 +2101,9 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { state } = x
-  state.delayedPlan = x.wrote(435, 'PatientPlan')
+  state.delayedPlan = x.wrote(442, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(436, usesTickets || afterHalt)) {
+  if (x.asked(443, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2100,9 +2112,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(437, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(444, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(438, usesTickets)) {
+  } else if (x.asked(445, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2110,17 +2122,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(439, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(440, null)
+  if (x.asked(446, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(447, null)
   }
-  state.delayedPlan = x.wrote(441, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(448, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(442, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(449, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2138,14 +2150,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(443, 'HungPlan')
+  state.abandonedFor = x.wrote(450, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(444, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(451, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
@@ -2317,19 +2329,19 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:104:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:105:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:108:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:109:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:106:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:106:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:59'))),
         ),
       ] as const
     ),
@@ -2339,7 +2351,7 @@ function sendStatusReport(x: ControllerWork): void {
     fresh: state.fresh,
     departed: state.released,
     since: state.since,
-    panics: cib.panics && place(x) !== null,
+    panics: state.hadQuorum && place(x) !== null,
     now: cib.now,
     own: state.own,
     rebooting: state.rebooting,
@@ -2381,7 +2393,7 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:149:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:151:48'), { quorate: now }),
     ),
   )
 }
@@ -2394,10 +2406,10 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:151:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:151:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:38').own,
           job,
           ending,
         ),
@@ -2414,12 +2426,12 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:156:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:156:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:156:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2434,10 +2446,10 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:155:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:155:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:157:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:157:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:155:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:157:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2458,9 +2470,9 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:159:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:161:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:159:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:161:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2478,7 +2490,7 @@ function noteProbed(x: ControllerWork, h: number, job: Job): void {
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:165:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2502,9 +2514,9 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:175:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:173:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:175:51').own),
             true,
           ),
         }),
@@ -2514,15 +2526,15 @@ function admitSurvivors(x: ControllerWork): void {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:178:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:180:18').unprobed.items) {
       state.reports = x.wrote(
         35,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:179:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:179:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:48').own,
               job,
             ),
           }),
@@ -2537,7 +2549,7 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:182:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:184:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2560,17 +2572,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(40, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:203:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:203:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:205:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:205:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:204:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:206:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:204:9',
+          'spec/cluster/controller/status-exchange.mu:206:9',
         ),
       })
     } else {
@@ -2579,18 +2591,18 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:206:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:208:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:206:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:208:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:206:9',
+          'spec/cluster/controller/status-exchange.mu:208:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:209:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:211:78'))
     ).map(([n2, h2]) => n2),
   )
   if (x.asked(41, size(down) !== 0)) {
@@ -2603,14 +2615,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:213:16',
+      'spec/cluster/controller/status-exchange.mu:215:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:215:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:217:51'),
     ),
   })
   beginReplica(x, cib)
@@ -3090,7 +3102,7 @@ function fenceRivals(x: ControllerWork): void {
         state.fencing,
         mapOf<NodeId, Request>(
           pairs(waiting).filter(([n, h]) => has(actions, h)).map(
-            ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, 'spec/cluster/controller/fencing.mu:81:49'))] as const
+            ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, 'spec/cluster/controller/fencing.mu:83:49'))] as const
           ),
         ),
       ),
@@ -3119,11 +3131,11 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
                 barredWithoutPlan(state.replica.cluster.cib, it)
             : it === null
                 ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-                : unmatched('spec/cluster/controller/fencing.mu:110:20'),
+                : unmatched('spec/cluster/controller/fencing.mu:112:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:117:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:119:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
@@ -3137,10 +3149,10 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(117, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:127:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:129:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
-  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:130:30')))
+  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:132:30')))
   if (x.asked(118, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
@@ -3175,10 +3187,10 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   if (!x.asked(
     121,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:155:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:157:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:157:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:159:13')
   finish(
     x,
     setOf<number>(
@@ -3192,12 +3204,42 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
+  repeatFencings(x)
+}
+
+/**
+ * A node that is alone may have been isolated by the node that it has fenced. If both then unfence themselves, both are connected. So
+ * only a fencing that follows the unfencing counts. The fencer repeats one that is still in progress.
+ * (spec/cluster/controller/fencing.mu)
+ */
+function repeatFencings(x: ControllerWork): void {
+  const { state } = x
+  if (!x.asked(123, size(state.fencedAlone) !== 0)) return // no fencing has preceded the unfencing
+  for (const h of keepKeys(state.replica.cluster.hosts, state.fencedAlone).values) {
+    setHostState(
+      x,
+      h,
+      asOffline(
+        itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:174:49'),
+        false,
+        List.of<History>(),
+      ),
+    )
+  }
+  state.fencedAlone = x.wrote(124, emptySet<NodeId>())
+  abortTransition(x, 'a node that was fenced before this unfencing may have unfenced itself too')
+}
+
+/** spec/cluster/controller/fencing.mu */
+function endSolitude(x: ControllerWork): void {
+  const { state } = x
+  state.fencedAlone = x.wrote(125, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(123, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(126, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3207,45 +3249,45 @@ function reportFenced(x: ControllerWork): void {
     setHostState(
       x,
       h,
-      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:175:32')),
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:191:32')),
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(124, emptySet<NodeId>())
+  state.fenced = x.wrote(127, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(125, true)
+  state.deadManFailed = x.wrote(128, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(126, true)
+  state.unfencingFailed = x.wrote(129, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(127, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(130, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(128, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(131, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(129, emptySet<string>())
+  state.doubted = x.wrote(132, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(130, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(133, union(state.doubted, known.doubted))
   }
 }
 
@@ -3253,16 +3295,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(131, plan.doubted)
-  state.exposed = x.wrote(132, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(133, routesOf(state.steps, work))
+  state.doubted = x.wrote(134, plan.doubted)
+  state.exposed = x.wrote(135, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(136, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(134, size(state.doubted) !== 0)
-  state.routes = x.wrote(135, emptyMap<number, Route>())
+  state.exposed = x.wrote(137, size(state.doubted) !== 0)
+  state.routes = x.wrote(138, emptyMap<number, Route>())
 }
 
 /**
@@ -3296,17 +3338,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(136, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(139, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    137,
+    140,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(138, !state.stale)) {
-    state.doubted = x.wrote(139, without(state.doubted, names))
+  if (x.asked(141, !state.stale)) {
+    state.doubted = x.wrote(142, without(state.doubted, names))
   }
 }
 
@@ -3316,9 +3358,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(140, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(143, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    141,
+    144,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3332,14 +3374,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      142,
+      145,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(143, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(146, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(144, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(147, put(state.vacant, ticket, result))
     }
-    if (x.asked(145, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(148, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3349,7 +3391,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    146,
+    149,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3357,7 +3399,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(147, node === self)) {
+  if (x.asked(150, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3365,7 +3407,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(148, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(151, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3391,10 +3433,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(149, !state.quorate)) {
+  if (x.asked(152, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(150, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(153, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3438,7 +3480,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      151,
+      154,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:146:58').name),
     )) {
@@ -3458,7 +3500,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:148:9',
         ),
       })
-    } else if (x.asked(152, has(keysOf(state.reports), n))) {
+    } else if (x.asked(155, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3473,7 +3515,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(153, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(156, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3500,13 +3542,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(154, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(157, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    155,
+    158,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(156, true)
+  state.held = x.wrote(159, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3531,11 +3573,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(157, size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(160, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    158,
+    161,
     has(union(rivals(x), rivalsIn(cluster)), node) &&
       !isClean(
         itemAt(
@@ -3556,10 +3598,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(159, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(160, true)
+  if (!x.asked(162, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(163, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(161, self === min(state.members, 'spec/cluster/controller/satellites.mu:66:16'))) {
+  if (x.asked(164, self === min(state.members, 'spec/cluster/controller/satellites.mu:66:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3567,7 +3609,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(162, has(state.remotes, host))) {
+  if (x.asked(165, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:71:54'),
@@ -3584,13 +3626,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(163, node === self)) {
+    if (x.asked(166, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(164, node === self)) return // another node shuts down
+    if (!x.asked(167, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:42:9'))
   }
 }
@@ -3601,8 +3643,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(165, state.exposed)) {
-    if (!x.asked(166, h === place(x))) return // another node leaves
+  if (x.asked(168, state.exposed)) {
+    if (!x.asked(169, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3613,8 +3655,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:73:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(167, h === place(x))) return // another node leaves
-  state.released = x.wrote(168, true)
+  if (!x.asked(170, h === place(x))) return // another node leaves
+  state.released = x.wrote(171, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3628,8 +3670,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
-  state.time = x.wrote(169, adopted.time)
-  state.locks = x.wrote(170, adopted.locks)
+  state.time = x.wrote(172, adopted.time)
+  state.locks = x.wrote(173, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3638,15 +3680,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(171, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(172, calendarOf(cib) !== null)
+  if (!x.asked(174, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(175, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(173, self === senior(x))) {
+  if (x.asked(176, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3658,11 +3700,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(174, now)
-  state.awaitingTime = x.wrote(175, false)
-  state.locks = x.wrote(176, datedAt(state.locks, now.utc))
+  state.time = x.wrote(177, now)
+  state.awaitingTime = x.wrote(178, false)
+  state.locks = x.wrote(179, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(177, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(180, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3671,7 +3713,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    178,
+    181,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3685,30 +3727,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(179, plan.locks)
-  if (x.asked(180, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(182, plan.locks)
+  if (x.asked(183, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(181, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(184, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(182, null)
+  state.nextExpiry = x.wrote(185, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(183, keepsTime(x, node))) {
+  if (x.asked(186, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  if (!x.asked(184, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  if (!x.asked(187, failed(job, ending) && ending.at < now)) return // the result has kept its date
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    185,
+    188,
     put(
       state.postdated,
       node,
@@ -3733,10 +3775,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(186, corrected < date)) {
+      if (x.asked(189, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          187,
+          190,
           put(
             state.postdated,
             node,
@@ -3755,23 +3797,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(188, has(state.locks, name2))) {
-    state.locks = x.wrote(189, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(191, has(state.locks, name2))) {
+    state.locks = x.wrote(192, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(190, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(191, dropKeys(state.locks, names))
+  if (!x.asked(193, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(194, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(192, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(195, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3790,11 +3832,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(193, true)
+      state.partial = x.wrote(196, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        194,
+        197,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3815,10 +3857,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(195, false)
+  state.partial = x.wrote(198, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(196, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(199, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3829,7 +3871,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    197,
+    200,
     pauseOn(
       itemAt(
         state.replica.cluster.cib.nodes,
@@ -3841,7 +3883,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
       0,
   )) return
   state.pausedPromotions = x.wrote(
-    198,
+    201,
     put(
       state.pausedPromotions,
       name2,
@@ -3853,7 +3895,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(199, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(202, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3881,7 +3923,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(200, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(203, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3895,7 +3937,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(201, rememberOperation(state.memory, state.replica.cluster, job, target))
+  state.memory = x.wrote(204, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3903,7 +3945,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(202, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(205, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3937,7 +3979,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(203, append(state.refusals, action))
+  state.refusals = x.wrote(206, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3950,23 +3992,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    204,
+    207,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(205, List.of<RefusedAction>())
+  state.refusals = x.wrote(208, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(206, now)
+  state.memory = x.wrote(209, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    207,
+    210,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3980,20 +4022,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(208, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(211, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(209, nodes)
+  state.neverQuorate = x.wrote(212, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(210, true)
-  state.neverQuorate = x.wrote(211, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(213, true)
+  state.neverQuorate = x.wrote(214, emptySet<NodeId>())
 }
 
 /**
@@ -4002,11 +4044,13 @@ function noteQuorum(x: ControllerWork): void {
  */
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
-  // no step could begin
-  if (!x.asked(212, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  // it is no proposal of the checks
+  if (!x.asked(215, config.takesProposals && has(state.replica.cluster.hosts, node))) return
+  // no step of the scheduler could begin
+  if (!x.asked(216, !state.held && !lacksPlan(x) && state.dissenter === null)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:121:20'),
     job,
     null,
   )
@@ -4015,7 +4059,7 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** spec/cluster/controller/withdrawals.mu */
 function forgetLapses(x: ControllerWork, tickets: SortedSet<string>): void {
   const { state } = x
-  state.lapsed = x.wrote(213, without(state.lapsed, tickets))
+  state.lapsed = x.wrote(217, without(state.lapsed, tickets))
 }
 
 /**
@@ -4029,7 +4073,7 @@ function withholds(x: ControllerWork, h: number, job: Job): boolean {
     isWithdrawable(job.task) &&
     (h === place(x) || has(state.remotes, h)) &&
     hasLostRight(x, job)
-  if (x.asked(214, isWithheld)) {
+  if (x.asked(218, isWithheld)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
   return isWithheld
@@ -4039,12 +4083,12 @@ function withholds(x: ControllerWork, h: number, job: Job): boolean {
 function reviewActivations(x: ControllerWork): void {
   const { state } = x
   const instances = pendingWithoutRight(x, state.own)
-  if (x.asked(215, size(instances) !== 0)) {
+  if (x.asked(219, size(instances) !== 0)) {
     x.emit(WithdrawActivations$({ kind: 'WithdrawActivations', instances }))
   }
-  if (!x.asked(216, state.phase === 'Acting')) return // the sessions of the satellites have ended
+  if (!x.asked(220, state.phase === 'Acting')) return // the sessions of the satellites have ended
   if (x.asked(
-    217,
+    221,
     keysOf(state.remotes).items.some(
       h => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/withdrawals.mu:72:44')) &&
         size(pendingWithoutRight(x, hostHistory(x, h))) !== 0
@@ -4057,15 +4101,15 @@ function reviewActivations(x: ControllerWork): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(218, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(222, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    219,
+    223,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(220, target !== node)) {
-    state.roles = x.wrote(221, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(224, target !== node)) {
+    state.roles = x.wrote(225, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -4075,14 +4119,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    222,
+    226,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    223,
+    227,
     setRecord(
       state.roles,
       node,
@@ -4101,10 +4145,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(224, history.class !== 'stonith')) {
+      if (x.asked(228, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          225,
+          229,
           setRecord(
             state.roles,
             n,
@@ -4125,19 +4169,19 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(226, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(230, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(227, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(231, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(228, true)
+  state.mayHaveForgotten = x.wrote(232, true)
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -4165,13 +4209,13 @@ function mergeRoles(x: ControllerWork): void {
       ),
     ),
   )
-  state.roles = x.wrote(229, keepPairs(merged, (n3, records) => size(records) !== 0))
+  state.roles = x.wrote(233, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    230,
+    234,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(231, false)
+    state.mayHaveForgotten = x.wrote(235, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -4179,14 +4223,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  if (!x.asked(232, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
+  if (!x.asked(236, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(233, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(234, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(237, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(238, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4206,8 +4250,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(235, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  state.deletions = x.wrote(236, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(239, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(240, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4218,15 +4262,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(237, !state.deletions.items.some(one => has(one.operations, job.name)))) return
-  state.deletions = x.wrote(238, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(241, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(242, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(239, size(known) !== 0)) {
-    state.deletions = x.wrote(240, union(state.deletions, known))
+  if (x.asked(243, size(known) !== 0)) {
+    state.deletions = x.wrote(244, union(state.deletions, known))
   }
 }
 
@@ -4236,17 +4280,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(241, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(245, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(242, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(246, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    243,
+    247,
     !keepKeys(state.replica.cluster.hosts, state.members).values.some(
       h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
     ),
@@ -4255,7 +4299,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(244, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(248, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4265,12 +4309,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(245, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
+  if (!x.asked(249, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(246, isFallback)) {
+  if (x.asked(250, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4279,7 +4323,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    247,
+    251,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4292,10 +4336,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(248, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(249, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(252, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(253, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      250,
+      254,
       put(
         state.expectedDigests,
         from2,
@@ -4303,7 +4347,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(251, from2)
+    state.dissenter = x.wrote(255, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -4313,11 +4357,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { self, state } = x
-  if (x.asked(252, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(256, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(253, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(254, true)
+  if (x.asked(257, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(258, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4329,11 +4373,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(255, has(state.unableToPlan, self))) {
+    if (x.asked(259, has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(256, false)
-    if (x.asked(257, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(260, false)
+    if (x.asked(261, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4343,30 +4387,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(258, true)
+  state.planFailed = x.wrote(262, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(259, isFallback)
+  state.followsFallback = x.wrote(263, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(260, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(264, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    261,
+    265,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(262, state.phase === 'Acting')) {
+  if (x.asked(266, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4379,7 +4423,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(263, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(267, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4395,14 +4439,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(264, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(265, 'UrgentPlan')
-  state.abandonedFor = x.wrote(266, reason)
-  if (x.asked(267, !has(state.armed, urgency))) {
+  if (!x.asked(268, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(269, 'UrgentPlan')
+  state.abandonedFor = x.wrote(270, reason)
+  if (x.asked(271, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
-  if (x.asked(268, !has(state.armed, ticketWait))) {
+  if (x.asked(272, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4410,7 +4454,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(269, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(273, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4421,10 +4465,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(270, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(271, 'HungPlan')
+  if (x.asked(274, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(275, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(272, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(276, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4439,10 +4483,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    273,
+    277,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(274, 'LostTicket')
+  state.abandonedFor = x.wrote(278, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4450,7 +4494,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    275,
+    279,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4463,10 +4507,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(276, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(277, null)
+  if (x.asked(280, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(281, null)
   }
-  if (x.asked(278, state.planFailed)) {
+  if (x.asked(282, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4480,29 +4524,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(279, true)
-  state.onlyNotified = x.wrote(280, false)
-  state.restarting = x.wrote(281, emptySet<number>())
+  state.stale = x.wrote(283, true)
+  state.onlyNotified = x.wrote(284, false)
+  state.restarting = x.wrote(285, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(282, completing)
+  state.restarting = x.wrote(286, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(283, union(state.lasting, ids))
+  state.lasting = x.wrote(287, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(284, now)
-  state.index = x.wrote(285, indexOf(state.steps))
+  state.steps = x.wrote(288, now)
+  state.index = x.wrote(289, indexOf(state.steps))
 }
 
 /**
@@ -4514,7 +4558,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    286,
+    290,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4523,10 +4567,10 @@ function afterEvent(x: ControllerWork): void {
   resumePlans(x)
   fenceRivals(x)
   reviewStanding(x)
-  if (x.asked(287, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(291, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(288, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(292, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4548,34 +4592,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(289, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(293, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(290, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(291, state.stale)) {
+  if (!x.asked(294, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(295, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(292, !state.held)) return // satellites have yet to report
-  if (!x.asked(293, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(294, state.stale && !underWay(x))) {
+  if (!x.asked(296, !state.held)) return // satellites have yet to report
+  if (!x.asked(297, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(298, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(295, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(299, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(296, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(300, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:119:5')
     computeTransition(x)
   }
-  if (x.asked(297, state.stale)) {
-    state.due = x.wrote(298, emptySet<number>())
-    state.backlog = x.wrote(299, emptyMap<number, List<number>>())
+  if (x.asked(301, state.stale)) {
+    state.due = x.wrote(302, emptySet<number>())
+    state.backlog = x.wrote(303, emptyMap<number, List<number>>())
   }
-  if (!x.asked(300, !state.stale)) return // actions are in flight
+  if (!x.asked(304, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(301, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(305, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:127:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4583,9 +4627,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(302, size(actions) > 1)) {
+  if (x.asked(306, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(303, size(absent) >= size(state.members))) {
+    if (x.asked(307, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4617,9 +4661,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(304, emptySet<number>())
+  state.due = x.wrote(308, emptySet<number>())
   if (x.asked(
-    305,
+    309,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4637,8 +4681,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(306, isFull(x, h))) {
-        state.backlog = x.wrote(307, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(310, isFull(x, h))) {
+        state.backlog = x.wrote(311, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4654,10 +4698,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:173:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:174:54'))
-  for (let turn = 0; x.asked(308, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(312, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:174:5')
     if (x.asked(
-      309,
+      313,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:176:10')) &&
         !valueAt(
           state.steps,
@@ -4670,7 +4714,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    310,
+    314,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4682,21 +4726,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      311,
+      315,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:185:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(312, false)
+      state.onlyNotified = x.wrote(316, false)
     }
-    state.due = x.wrote(313, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(317, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      314,
+      318,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:189:39')),
     )
-    state.steps = x.wrote(315, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(319, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4705,7 +4749,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(316, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(320, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:203:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4740,12 +4784,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(317, planned === null)) {
+  if (x.asked(321, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(318, planned !== null)) return // a member cannot plan
+  if (!x.asked(322, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(319, planned.begins)) {
+    if (x.asked(323, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4765,14 +4809,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(320, emptySet<number>())
-  state.stale = x.wrote(321, false)
-  state.restarting = x.wrote(322, emptySet<number>())
+  state.lasting = x.wrote(324, emptySet<number>())
+  state.stale = x.wrote(325, false)
+  state.restarting = x.wrote(326, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(323, planned)
-  state.index = x.wrote(324, indexOf(state.steps))
-  state.due = x.wrote(325, keysOf(state.steps))
-  state.backlog = x.wrote(326, emptyMap<number, List<number>>())
+  state.steps = x.wrote(327, planned)
+  state.index = x.wrote(328, indexOf(state.steps))
+  state.due = x.wrote(329, keysOf(state.steps))
+  state.backlog = x.wrote(330, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4781,14 +4825,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(327, unabortable(state.steps, work))
+  state.lasting = x.wrote(331, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(328, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(332, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(329, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(333, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4807,26 +4851,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(330, admitted)) return // the gate has refused it
+  if (!x.asked(334, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:295:45').action
-  if (x.asked(331, job.task === taskStart)) {
+  if (x.asked(335, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(332, route !== null)) {
+  if (x.asked(336, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
   const isWithheld = withholds(x, h, job)
-  if (!x.asked(333, !isWithheld)) return // the ring has yet to learn that the right to it has ended
-  if (x.asked(334, has(state.remotes, h))) {
+  if (!x.asked(337, !isWithheld)) return // the ring has yet to learn that the right to it has ended
+  if (x.asked(338, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(335, h === place(x))) {
+  if (x.asked(339, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4847,19 +4891,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:314:59'))
         : false,
   )
-  if (x.asked(336, hostOf(step) === null || unreachable)) {
+  if (x.asked(340, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(337, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(341, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      338,
+      342,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:321:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(339, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(343, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4879,9 +4923,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(340, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(344, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(341, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(345, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4902,12 +4946,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(342, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(346, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(343, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(347, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -5079,8 +5123,8 @@ function awakeNodes({ state }: ControllerReading): SortedSet<NodeId> {
     without(state.members, keysOf(cluster.hosts)),
     setOf<NodeId>(
       pairs(keepKeys(cluster.hosts, ringNodesOf(cluster))).filter(
-        ([n, h]) => isOnline(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:62:26')) ||
-          isUnaccountedFor(cluster.cib, itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:62:81'))
+        ([n, h]) => isOnline(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:64:26')) ||
+          isUnaccountedFor(cluster.cib, itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:64:81'))
       ).map(([n, h]) => n),
     ),
   )
@@ -5125,12 +5169,12 @@ function fencingTimeout(x: ControllerReading): number {
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:99:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:101:13').name,
     action,
     timeout: fencingTimeout(x),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:102:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:104:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -5472,45 +5516,45 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 8, text: 'known.neverQuorate' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 8, text: 'not known.canPlan' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'members subset keys(reports)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 8, text: 'node != from' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 165, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 10, text: 'n == self' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 12, text: 'n == self' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 197, column: 5, text: 'become Acting', field: 'phase' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 198, column: 8, text: 'tracksSurvivors()' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 202, column: 10, text: 'n in members' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 210, column: 8, text: 'down != {}' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 220, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 221, column: 8, text: 'awaitingNodes' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 224, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 243, column: 8, text: 'quorum()' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 260, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 266, column: 8, text: 'fresh and not awaitingNodes and actsAsQuorate()' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 266, column: 58, text: 'fresh := false', field: 'fresh' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'known.neverQuorate' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'not known.canPlan' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 8, text: 'members subset keys(reports)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'node != from' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 166, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 10, text: 'n == self' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 12, text: 'n == self' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 199, column: 5, text: 'become Acting', field: 'phase' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 200, column: 8, text: 'tracksSurvivors()' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'n in members' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 8, text: 'down != {}' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 225, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 226, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 8, text: 'quorum()' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 262, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 268, column: 8, text: 'fresh and not awaitingNodes and actsAsQuorate()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 268, column: 58, text: 'fresh := false', field: 'fresh' },
   /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5567,345 +5611,352 @@ const sites: readonly Site[] = [
   /* 103 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
   /* 104 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
   /* 105 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 39, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 108 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 8, text: 'requests == {}' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 75, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 76, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
-  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 125, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 131, column: 8, text: 'not alive' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 8, text: 'alive or over == {}' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 8, text: 'node == self' },
-  /* 121 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 155, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 160, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 171, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 186, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 106, column: 8, text: 'not quorate' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 152, column: 17, text: 'n in keys(reports)' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 157, column: 8, text: 'given.hosts != before.hosts' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 36, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'self == min(members)' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 8, text: 'host in remotes' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 68, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 75, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 76, column: 5, text: 'released := true', field: 'released' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
-  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 243 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 12, text: 'self in unableToPlan' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 41, column: 12, text: 'unableToPlan == {}' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'phase == Acting' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
-  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 275 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
-  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 306 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 308 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 316 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
-  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
-  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'Some(h) == place()' },
-  /* 336 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 339 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 340 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 341 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 342 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 343 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'hasEarlierRelease := not knowsAuthority(protocol)', field: 'hasEarlierRelease' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 89, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 351 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 8, text: 'self in keys(reports)' },
-  /* 354 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 8, text: 'not now' },
-  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 365 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
-  /* 366 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
-  /* 367 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
-  /* 368 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
-  /* 369 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
-  /* 370 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
-  /* 371 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
-  /* 372 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
-  /* 373 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
-  /* 374 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
-  /* 375 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 376 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
-  /* 377 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
-  /* 378 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
-  /* 379 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
-  /* 380 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
-  /* 381 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
-  /* 382 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
-  /* 383 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
-  /* 384 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
-  /* 385 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 389 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 8, text: 'done and action != "on"' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 168, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 397 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 398 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node not in online()' },
-  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 42, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 48, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 67, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'hasChanged' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not hasEarlierRelease and not affectsPlan(replica.cluster.cib, before, written)' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 114, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 8, text: 'without != inGracePeriod' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 118, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
-  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
-  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
-  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 433 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 435 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
-  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
-  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 441 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 442 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 443 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 40, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 41, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 108 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 49, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 50, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 51, column: 8, text: 'requests == {}' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 51, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 77, column: 10, text: 'waiting != {} and (aborted or index.fences != {})', reason: 'no fencing of a rival is held up' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 78, column: 10, text: 'dissenter == None and not awaitingNodes and not lacksPlan()', reason: 'no fencing can begin' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 79, column: 10, text: 'attempt(runScheduler(replica.cluster.cib)) is Some(transition)', reason: 'the fallback will fence them' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 81, column: 10, text: '"on" not in values(actions)', reason: 'an unfencing comes first' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 127, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 128, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 133, column: 8, text: 'not alive' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 139, column: 8, text: 'alive or over == {}' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 146, column: 8, text: 'node == self' },
+  /* 121 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 157, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 162, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 123 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 172, column: 10, text: 'fencedAlone != {}', reason: 'no fencing has preceded the unfencing' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 175, column: 5, text: 'fencedAlone := {}', field: 'fencedAlone' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 27, text: 'fencedAlone := {}', field: 'fencedAlone' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 187, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 194, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 198, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 202, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 106, column: 8, text: 'not quorate' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 146, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 152, column: 17, text: 'n in keys(reports)' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 157, column: 8, text: 'given.hosts != before.hosts' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 36, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'self == min(members)' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 8, text: 'host in remotes' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 68, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 75, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 76, column: 5, text: 'released := true', field: 'released' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts', reason: 'it is no proposal of the checks' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 120, column: 10, text: 'not awaitingSatellites and not lacksPlan() and dissenter == None', reason: 'no step of the scheduler could begin' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 33, column: 46, text: 'lapsed := lapsed - tickets', field: 'lapsed' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 55, column: 8, text: 'isWithheld' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 70, column: 8, text: 'instances != {}' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/withdrawals.mu', line: 71, column: 10, text: 'phase == Acting', reason: 'the sessions of the satellites have ended' },
+  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 72, column: 8, text: 'exists h in keys(remotes): isOnline(replica.cluster.cib.nodes[h]) and pendingWithoutRight(hostHistory(h)) != {}' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 12, text: 'self in unableToPlan' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 41, column: 12, text: 'unableToPlan == {}' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'phase == Acting' },
+  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 268 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted' },
+  /* 296 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 115, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 116, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted and not underWay()' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 300 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'aborted and not underWay()' },
+  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'aborted' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := {}', field: 'due' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 124, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 305 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 127, column: 11, text: 'next != []' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 8, text: 'size(actions) > 1' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 134, column: 10, text: 'size(absent) >= size(members)' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'due := {}', field: 'due' },
+  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 155, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 310 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 166, column: 21, text: 'isFull(h)' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 312 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 174, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 315 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 320 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
+  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
+  /* 338 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
+  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'Some(h) == place()' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 342 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 345 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 347 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 8, text: 'size(all) > 1' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'hasEarlierRelease := not knowsAuthority(protocol)', field: 'hasEarlierRelease' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'self in keys(reports)' },
+  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'not now' },
+  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 255, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 369 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 370 */ { kind: 'where', file, line: 105, column: 49, text: 'theirs == ring and from in members' },
+  /* 371 */ { kind: 'where', file, line: 106, column: 35, text: 'theirs == ring' },
+  /* 372 */ { kind: 'where', file, line: 107, column: 28, text: 'from in keys(reports)' },
+  /* 373 */ { kind: 'where', file, line: 108, column: 42, text: 'from in keys(reports)' },
+  /* 374 */ { kind: 'where', file, line: 109, column: 35, text: 'done and from in keys(reports)' },
+  /* 375 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 376 */ { kind: 'where', file, line: 111, column: 42, text: 'theirs == ring' },
+  /* 377 */ { kind: 'if', file, line: 111, column: 63, text: 'fencer == self' },
+  /* 378 */ { kind: 'where', file, line: 114, column: 30, text: 'from in keys(reports)' },
+  /* 379 */ { kind: 'where', file, line: 124, column: 35, text: 'done' },
+  /* 380 */ { kind: 'where', file, line: 125, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 381 */ { kind: 'where', file, line: 126, column: 34, text: 'done' },
+  /* 382 */ { kind: 'where', file, line: 127, column: 28, text: 'not unfencingFailed' },
+  /* 383 */ { kind: 'where', file, line: 129, column: 28, text: 'from in keys(reports)' },
+  /* 384 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 385 */ { kind: 'where', file, line: 134, column: 42, text: 'theirs == ring' },
+  /* 386 */ { kind: 'if', file, line: 134, column: 63, text: 'fencer == self' },
+  /* 387 */ { kind: 'where', file, line: 137, column: 30, text: 'from in keys(reports)' },
+  /* 388 */ { kind: 'where', file, line: 139, column: 42, text: 'theirs == ring' },
+  /* 389 */ { kind: 'where', file, line: 140, column: 35, text: 'theirs == ring' },
+  /* 390 */ { kind: 'where', file, line: 142, column: 40, text: 'theirs == ring' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 182, column: 10, text: 'done and action != "on"', reason: 'no node was fenced' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 183, column: 5, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 398 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 184, column: 8, text: 'tracksSurvivors() and size(members) <= 1' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 184, column: 51, text: 'fencedAlone := fencedAlone + { node } - { self }', field: 'fencedAlone' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 401 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 405 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 406 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node not in online()' },
+  /* 407 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 41, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 408 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 42, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 48, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 67, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 73, column: 8, text: 'hasChanged' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not hasEarlierRelease and not affectsPlan(replica.cluster.cib, before, written)' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 114, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 8, text: 'without != inGracePeriod' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 118, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
+  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 434 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 436 */ { kind: 'assign', file: 'spec/cluster/controller/withdrawals.mu', line: 30, column: 5, text: 'lapsed := lapsed + tickets', field: 'lapsed' },
+  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 81, column: 10, text: 'withoutPendingOperation(own, job) != own or phase == Acting and command in index.flying' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/withdrawals.mu', line: 86, column: 10, text: 'outcomesOf(own, job) == []' },
+  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 447 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 448 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 449 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 450 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 451 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5935,6 +5986,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'resetUnproven', shape: { kind: 'bool' }, durable: false },
     { name: 'own', shape: NodeHistoryShape, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'fencedAlone', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     {
       name: 'delays',
       shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } },

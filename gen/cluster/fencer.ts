@@ -650,9 +650,9 @@ function onSwitchOnDecided(x: FencerWork, { node, allowed }: SwitchOnDecided): v
   const { state } = x
   const attempt = valueAt(state.attempts, node, 'spec/cluster/fencer/switching-on.mu:39:19')
   const unfencing = attempt.request.action === 'on'
-  if (x.asked(46, allowed && (!unfencing || isWanted(x, node) && !attempt.void))) {
+  if (x.asked(48, allowed && (!unfencing || isWanted(x, node) && !attempt.void))) {
     callAgent(x, node)
-  } else if (x.asked(47, unfencing)) {
+  } else if (x.asked(49, unfencing)) {
     finish(x, node, false)
   } else {
     x.emit(LeftSwitchedOff$({
@@ -667,18 +667,18 @@ function onSwitchOnDecided(x: FencerWork, { node, allowed }: SwitchOnDecided): v
 /** spec/cluster/fencer/switching-on.mu */
 function onQuerySwitchingOff(x: FencerWork, { proposal }: QuerySwitchingOff): void {
   const { state } = x
-  state.queried = x.wrote(48, union(state.queried, setOf<SwitchOn>([proposal])))
+  state.queried = x.wrote(50, union(state.queried, setOf<SwitchOn>([proposal])))
   answerQuery(x, proposal.node)
 }
 
 /** spec/cluster/fencer/switching-on.mu */
 function onSwitchingOn(x: FencerWork, { nodes }: SwitchingOn): void {
   const { state } = x
-  state.switchingOn = x.wrote(49, nodes)
+  state.switchingOn = x.wrote(51, nodes)
   for (const [node, request] of pairs(keepKeys(state.wanted, nodes))) {
-    if (x.asked(50, request.action !== 'on')) {
+    if (x.asked(52, request.action !== 'on')) {
       state.wanted = x.wrote(
-        51,
+        53,
         put(
           state.wanted,
           node,
@@ -690,24 +690,24 @@ function onSwitchingOn(x: FencerWork, { nodes }: SwitchingOn): void {
     }
   }
   for (const node2 of without(state.postponed, nodes).items) {
-    if (x.asked(52, has(state.wanted, node2))) {
+    if (x.asked(54, has(state.wanted, node2))) {
       x.emit(QueryTopology$({ kind: 'Survey', node: node2 }))
     }
   }
-  state.postponed = x.wrote(53, intersect(state.postponed, nodes))
+  state.postponed = x.wrote(55, intersect(state.postponed, nodes))
 }
 
 /** spec/cluster/fencer/split-levels.mu */
 function onFencedBy(x: FencerWork, { fencer, node, succeeded }: FencedBy): void {
   const { self, state } = x
-  if (!x.asked(54, get(state.undoing, node) !== null)) return x.refuse(54) // this node has switched off no supply
+  if (!x.asked(56, get(state.undoing, node) !== null)) return x.refuse(56) // this node has switched off no supply
   const attempt = get(state.undoing, node)
   if (attempt !== null) {
-    state.undoing = x.wrote(55, dropKeys(state.undoing, setOf<NodeId>([node])))
+    state.undoing = x.wrote(57, dropKeys(state.undoing, setOf<NodeId>([node])))
     const calls = new List<Call>(attempt.calls.items.filter(c => has(succeeded, leftOff(c.device))))
     // nothing is left for this node to do
-    if (!x.asked(56, size(calls) !== 0 && fencer !== self && !has(state.attempts, node))) return x.refuse(56)
-    state.attempts = x.wrote(57, put(state.attempts, node, attempt))
+    if (!x.asked(58, size(calls) !== 0 && fencer !== self && !has(state.attempts, node))) return x.refuse(58)
+    state.attempts = x.wrote(59, put(state.attempts, node, attempt))
     call(x, node, calls)
   } else {}
 }
@@ -717,49 +717,49 @@ function onRegular(x: FencerWork, { members }: Regular): void {
   for (const node of keysOf(state.wanted).items) {
     x.cancel(delayTimer(node))
   }
-  state.wanted = x.wrote(58, emptyMap<NodeId, Request>())
-  state.queried = x.wrote(59, emptySet<SwitchOn>())
-  state.postponed = x.wrote(60, emptySet<NodeId>())
+  state.wanted = x.wrote(60, emptyMap<NodeId, Request>())
+  state.queried = x.wrote(61, emptySet<SwitchOn>())
+  state.postponed = x.wrote(62, emptySet<NodeId>())
   for (const node2 of keysOf(state.attempts).items) {
-    if (x.asked(61, has(members, node2) || !subset(members, state.heard))) {
+    if (x.asked(63, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
-        62,
+        64,
         put(state.attempts, node2, alter(valueAt(state.attempts, node2, '149:65'), { void: true })),
       )
     }
-    if (x.asked(63, !subset(without(members, setOf<NodeId>([node2])), state.heard))) {
+    if (x.asked(65, !subset(without(members, setOf<NodeId>([node2])), state.heard))) {
       release(x, node2)
     }
-    if (x.asked(64, has(without(members, state.heard), node2))) {
+    if (x.asked(66, has(without(members, state.heard), node2))) {
       revoke(x, node2)
     }
-    if (x.asked(65, !subset(without(state.heard, setOf<NodeId>([node2])), members) && maySwitchOn(x, node2))) {
+    if (x.asked(67, !subset(without(state.heard, setOf<NodeId>([node2])), members) && maySwitchOn(x, node2))) {
       state.attempts = x.wrote(
-        66,
+        68,
         put(state.attempts, node2, alter(valueAt(state.attempts, node2, '153:9'), { deserted: true })),
       )
     }
-    if (x.asked(67, !subset(without(state.heard, setOf<NodeId>([node2])), members) && isClosingPorts(x, node2))) {
+    if (x.asked(69, !subset(without(state.heard, setOf<NodeId>([node2])), members) && isClosingPorts(x, node2))) {
       state.attempts = x.wrote(
-        68,
+        70,
         put(state.attempts, node2, alter(valueAt(state.attempts, node2, '157:9'), { void: true })),
       )
     }
   }
   for (const [node3, calls] of pairs(state.rebooted)) {
-    if (x.asked(69, !has(members, node3) && subset(members, state.heard))) {
+    if (x.asked(71, !has(members, node3) && subset(members, state.heard))) {
       x.emit(FencingOver$({ kind: 'FencingOver', node: node3, action: 'reboot', done: true, succeeded: calls }))
     }
     x.emit(RebootSettled$({ kind: 'RebootSettled', node: node3 }))
   }
-  state.rebooted = x.wrote(70, emptyMap<NodeId, SortedSet<Call>>())
-  state.heard = x.wrote(71, members)
+  state.rebooted = x.wrote(72, emptyMap<NodeId, SortedSet<Call>>())
+  state.heard = x.wrote(73, members)
 }
 
 function onTargetRuns(x: FencerWork, { node }: TargetRuns): void {
   const { state } = x
-  if (!x.asked(72, has(state.rebooted, node))) return x.refuse(72) // no reboot awaits confirmation
-  state.rebooted = x.wrote(73, dropKeys(state.rebooted, setOf<NodeId>([node])))
+  if (!x.asked(74, has(state.rebooted, node))) return x.refuse(74) // no reboot awaits confirmation
+  state.rebooted = x.wrote(75, dropKeys(state.rebooted, setOf<NodeId>([node])))
   x.emit(RebootSettled$({ kind: 'RebootSettled', node }))
 }
 
@@ -769,9 +769,9 @@ function onTargetRuns(x: FencerWork, { node }: TargetRuns): void {
  */
 function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   const { state } = x
-  if (!x.asked(74, has(keysOf(state.attempts), node))) return x.refuse(74) // this node is not fencing the target
+  if (!x.asked(76, has(keysOf(state.attempts), node))) return x.refuse(76) // this node is not fencing the target
   state.attempts = x.wrote(
-    75,
+    77,
     put(
       state.attempts,
       node,
@@ -781,12 +781,12 @@ function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
     ),
   )
   if (x.asked(
-    76,
+    78,
     valueAt(state.attempts, node, '192:8').revivable &&
       itemAt(valueAt(state.attempts, node, '192:37').calls, 0, '192:37').action === 'reboot',
   )) {
     state.attempts = x.wrote(
-      77,
+      79,
       put(state.attempts, node, alter(valueAt(state.attempts, node, '193:7'), { void: false })),
     )
   }
@@ -794,22 +794,22 @@ function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
 
 function onReappeared(x: FencerWork, { node }: Reappeared): void {
   const { state } = x
-  if (!x.asked(78, has(keysOf(state.attempts), node))) return x.refuse(78) // this node is not fencing the target
-  state.attempts = x.wrote(79, put(state.attempts, node, alter(valueAt(state.attempts, node, '199:5'), { void: true })))
+  if (!x.asked(80, has(keysOf(state.attempts), node))) return x.refuse(80) // this node is not fencing the target
+  state.attempts = x.wrote(81, put(state.attempts, node, alter(valueAt(state.attempts, node, '199:5'), { void: true })))
   release(x, node)
   revoke(x, node)
 }
 
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.wanted = x.wrote(80, put(state.wanted, node, request))
+  state.wanted = x.wrote(82, put(state.wanted, node, request))
   begin(x, node)
 }
 
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
-  state.wanted = x.wrote(81, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(83, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
 function onDelay(x: FencerWork, { node }: Delay): void {
@@ -819,15 +819,15 @@ function onDelay(x: FencerWork, { node }: Delay): void {
 function onTopologyResult(x: FencerWork, { node, topology }: TopologyResult): void {
   const { state } = x
   // a new ring was installed meanwhile
-  if (!x.asked(82, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(82)
+  if (!x.asked(84, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(84)
   const request = valueAt(state.wanted, node, '226:19')
-  if (x.asked(83, mustPostpone(x, node, topology))) {
-    state.postponed = x.wrote(84, union(state.postponed, setOf<NodeId>([node])))
+  if (x.asked(85, mustPostpone(x, node, topology))) {
+    state.postponed = x.wrote(86, union(state.postponed, setOf<NodeId>([node])))
     x.emit(FencingPostponed$({ kind: 'FencingPostponed', node }))
     return
   }
   state.attempts = x.wrote(
-    85,
+    87,
     put(
       state.attempts,
       node,
@@ -844,11 +844,11 @@ function onTopologyResult(x: FencerWork, { node, topology }: TopologyResult): vo
       }),
     ),
   )
-  if (x.asked(86, has(state.rebooted, node))) {
+  if (x.asked(88, has(state.rebooted, node))) {
     x.emit(RebootSettled$({ kind: 'RebootSettled', node }))
   }
-  state.rebooted = x.wrote(87, dropKeys(state.rebooted, setOf<NodeId>([node])))
-  if (x.asked(88, request.action === 'on')) {
+  state.rebooted = x.wrote(89, dropKeys(state.rebooted, setOf<NodeId>([node])))
+  if (x.asked(90, request.action === 'on')) {
     survey(x, node)
   } else {
     nextLevel(x, node)
@@ -857,16 +857,16 @@ function onTopologyResult(x: FencerWork, { node, topology }: TopologyResult): vo
 
 function onSelfFencing(x: FencerWork, { nodes }: SelfFencing): void {
   const { state } = x
-  state.selfFencing = x.wrote(89, nodes)
+  state.selfFencing = x.wrote(91, nodes)
 }
 
 function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   const { state } = x
   // the request was withdrawn
   if (!x.asked(
-    90,
+    92,
     has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '279:35').action !== 'on',
-  )) return x.refuse(90)
+  )) return x.refuse(92)
   x.emit(FencingOver$({
     kind: 'FencingOver',
     node,
@@ -874,21 +874,21 @@ function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
     done: done2,
     succeeded: done2 ? setOf<Call>([selfReset]) : emptySet<Call>(),
   }))
-  state.wanted = x.wrote(91, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(93, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
 function onFenceAgentResult(x: FencerWork, { device, node, done: done2, inconclusive }: FenceAgentResult): void {
   const { state } = x
   // no call of this device is in progress
   if (!x.asked(
-    92,
+    94,
     has(keysOf(state.attempts), node) &&
       itemAt(valueAt(state.attempts, node, '311:37').calls, 0, '311:37').device === device,
-  )) return x.refuse(92)
+  )) return x.refuse(94)
   const calls = valueAt(state.attempts, node, '313:17').calls
-  if (x.asked(93, done2)) {
+  if (x.asked(95, done2)) {
     state.attempts = x.wrote(
-      94,
+      96,
       put(
         state.attempts,
         node,
@@ -903,14 +903,14 @@ function onFenceAgentResult(x: FencerWork, { device, node, done: done2, inconclu
       ),
     )
   }
-  if (x.asked(95, inconclusive && itemAt(calls, 0, '315:25').action === 'on')) {
+  if (x.asked(97, inconclusive && itemAt(calls, 0, '315:25').action === 'on')) {
     call(x, node, calls)
   } else if (x.asked(
-    96,
+    98,
     inconclusive && itemAt(calls, 0, '317:32').action === 'list' && fallsBackOnStatus(deviceOf(x, node, device)),
   )) {
     call(x, node, concat(List.of<Call>(alter(itemAt(calls, 0, '318:19'), { action: 'status' })), drop(calls, 1)))
-  } else if (x.asked(97, valueAt(state.attempts, node, '319:15').surveying)) {
+  } else if (x.asked(99, valueAt(state.attempts, node, '319:15').surveying)) {
     continueSurvey(x, node, done2)
   } else {
     continueLevel(x, node, done2)
@@ -1318,9 +1318,17 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   }
   state.proposing = x.wrote(42, without(state.proposing, setOf<NodeId>([node])))
   state.attempts = x.wrote(43, dropKeys(state.attempts, setOf<NodeId>([node])))
+  if (x.asked(44, attempt.request.action === 'on' && same(state.heard, setOf<NodeId>([node])))) {
+    for (const target of keysOf(state.attempts).items) {
+      state.attempts = x.wrote(
+        45,
+        put(state.attempts, target, alter(valueAt(state.attempts, target, '375:38'), { void: true })),
+      )
+    }
+  }
   answerQuery(x, node)
-  if (x.asked(44, answers)) {
-    state.wanted = x.wrote(45, dropKeys(state.wanted, setOf<NodeId>([node])))
+  if (x.asked(46, answers)) {
+    state.wanted = x.wrote(47, dropKeys(state.wanted, setOf<NodeId>([node])))
   } else {
     begin(x, node)
   }
@@ -1469,60 +1477,62 @@ const sites: readonly Site[] = [
   /* 41 */ { kind: 'if', file, line: 370, column: 8, text: 'node in proposing' },
   /* 42 */ { kind: 'assign', file, line: 371, column: 5, text: 'proposing := proposing - { node }', field: 'proposing' },
   /* 43 */ { kind: 'assign', file, line: 372, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 44 */ { kind: 'if', file, line: 374, column: 8, text: 'answers' },
-  /* 45 */ { kind: 'assign', file, line: 374, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 46 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 41, column: 8, text: 'allowed and (not unfencing or isWanted(node) and not attempt.void)' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 43, column: 15, text: 'unfencing' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 52, column: 5, text: 'queried := queried + { proposal }', field: 'queried' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 74, column: 5, text: 'switchingOn := nodes', field: 'switchingOn' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 76, column: 10, text: 'request.action != "on"' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 76, column: 35, text: 'wanted[node].succeeded := {}', field: 'wanted' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 79, column: 10, text: 'node in wanted' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 81, column: 5, text: 'postponed := postponed & nodes', field: 'postponed' },
-  /* 54 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 38, column: 10, text: 'get(undoing, node) is Some(attempt)', reason: 'this node has switched off no supply' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 39, column: 5, text: 'undoing := undoing - { node }', field: 'undoing' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 41, column: 10, text: 'calls != [] and fencer != self and node not in attempts', reason: 'nothing is left for this node to do' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 42, column: 5, text: 'attempts[node] := attempt', field: 'attempts' },
-  /* 58 */ { kind: 'assign', file, line: 144, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 59 */ { kind: 'assign', file, line: 145, column: 5, text: 'queried := {}', field: 'queried' },
-  /* 60 */ { kind: 'assign', file, line: 146, column: 5, text: 'postponed := {}', field: 'postponed' },
-  /* 61 */ { kind: 'if', file, line: 149, column: 10, text: 'node in members or not members subset currentMembers' },
-  /* 62 */ { kind: 'assign', file, line: 149, column: 65, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 63 */ { kind: 'if', file, line: 150, column: 10, text: 'not members - { node } subset currentMembers' },
-  /* 64 */ { kind: 'if', file, line: 151, column: 10, text: 'node in members - currentMembers' },
-  /* 65 */ { kind: 'if', file, line: 152, column: 10, text: 'not currentMembers - { node } subset members and maySwitchOn(node)' },
-  /* 66 */ { kind: 'assign', file, line: 153, column: 9, text: 'attempts[node].deserted := true', field: 'attempts' },
-  /* 67 */ { kind: 'if', file, line: 156, column: 10, text: 'not currentMembers - { node } subset members and isClosingPorts(node)' },
-  /* 68 */ { kind: 'assign', file, line: 157, column: 9, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 69 */ { kind: 'if', file, line: 161, column: 10, text: 'node not in members and members subset currentMembers' },
-  /* 70 */ { kind: 'assign', file, line: 166, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 71 */ { kind: 'assign', file, line: 167, column: 5, text: 'currentMembers := members', field: 'heard' },
-  /* 72 */ { kind: 'when', file, line: 182, column: 10, text: 'node in rebooted', reason: 'no reboot awaits confirmation' },
-  /* 73 */ { kind: 'assign', file, line: 183, column: 5, text: 'rebooted := rebooted - { node }', field: 'rebooted' },
-  /* 74 */ { kind: 'when', file, line: 190, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
-  /* 75 */ { kind: 'assign', file, line: 191, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
-  /* 76 */ { kind: 'if', file, line: 192, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
-  /* 77 */ { kind: 'assign', file, line: 193, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
-  /* 78 */ { kind: 'when', file, line: 198, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
-  /* 79 */ { kind: 'assign', file, line: 199, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 80 */ { kind: 'assign', file, line: 205, column: 5, text: 'wanted[node] := request', field: 'wanted' },
-  /* 81 */ { kind: 'assign', file, line: 210, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 82 */ { kind: 'when', file, line: 225, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring was installed meanwhile' },
-  /* 83 */ { kind: 'if', file, line: 227, column: 8, text: 'mustPostpone(node, topology)' },
-  /* 84 */ { kind: 'assign', file, line: 228, column: 7, text: 'postponed := postponed + { node }', field: 'postponed' },
-  /* 85 */ { kind: 'assign', file, line: 232, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: plan(levelsOf(topology, request.action), request.action), void: false, revivable: no d in topology.devices: isFabric(d), held: false, topology: Some(topology) )', field: 'attempts' },
-  /* 86 */ { kind: 'if', file, line: 241, column: 8, text: 'node in rebooted' },
-  /* 87 */ { kind: 'assign', file, line: 242, column: 5, text: 'rebooted := rebooted - { node }', field: 'rebooted' },
-  /* 88 */ { kind: 'if', file, line: 243, column: 8, text: 'request.action == "on"' },
-  /* 89 */ { kind: 'assign', file, line: 277, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
-  /* 90 */ { kind: 'when', file, line: 279, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'the request was withdrawn' },
-  /* 91 */ { kind: 'assign', file, line: 281, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 92 */ { kind: 'when', file, line: 311, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'no call of this device is in progress' },
-  /* 93 */ { kind: 'if', file, line: 314, column: 8, text: 'done' },
-  /* 94 */ { kind: 'assign', file, line: 314, column: 15, text: 'attempts[node].request.succeeded := attempts[node].request.succeeded + { calls[0] }', field: 'attempts' },
-  /* 95 */ { kind: 'if', file, line: 315, column: 8, text: 'inconclusive and calls[0].action == "on"' },
-  /* 96 */ { kind: 'if', file, line: 317, column: 15, text: 'inconclusive and calls[0].action == "list" and fallsBackOnStatus(deviceOf(node, device))' },
-  /* 97 */ { kind: 'if', file, line: 319, column: 15, text: 'attempts[node].surveying' },
+  /* 44 */ { kind: 'if', file, line: 374, column: 8, text: 'attempt.request.action == "on" and currentMembers == { node }' },
+  /* 45 */ { kind: 'assign', file, line: 375, column: 38, text: 'attempts[target].void := true', field: 'attempts' },
+  /* 46 */ { kind: 'if', file, line: 378, column: 8, text: 'answers' },
+  /* 47 */ { kind: 'assign', file, line: 378, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 41, column: 8, text: 'allowed and (not unfencing or isWanted(node) and not attempt.void)' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 43, column: 15, text: 'unfencing' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 52, column: 5, text: 'queried := queried + { proposal }', field: 'queried' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 74, column: 5, text: 'switchingOn := nodes', field: 'switchingOn' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 76, column: 10, text: 'request.action != "on"' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 76, column: 35, text: 'wanted[node].succeeded := {}', field: 'wanted' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 79, column: 10, text: 'node in wanted' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 81, column: 5, text: 'postponed := postponed & nodes', field: 'postponed' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 38, column: 10, text: 'get(undoing, node) is Some(attempt)', reason: 'this node has switched off no supply' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 39, column: 5, text: 'undoing := undoing - { node }', field: 'undoing' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 41, column: 10, text: 'calls != [] and fencer != self and node not in attempts', reason: 'nothing is left for this node to do' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 42, column: 5, text: 'attempts[node] := attempt', field: 'attempts' },
+  /* 60 */ { kind: 'assign', file, line: 144, column: 5, text: 'wanted := {}', field: 'wanted' },
+  /* 61 */ { kind: 'assign', file, line: 145, column: 5, text: 'queried := {}', field: 'queried' },
+  /* 62 */ { kind: 'assign', file, line: 146, column: 5, text: 'postponed := {}', field: 'postponed' },
+  /* 63 */ { kind: 'if', file, line: 149, column: 10, text: 'node in members or not members subset currentMembers' },
+  /* 64 */ { kind: 'assign', file, line: 149, column: 65, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 65 */ { kind: 'if', file, line: 150, column: 10, text: 'not members - { node } subset currentMembers' },
+  /* 66 */ { kind: 'if', file, line: 151, column: 10, text: 'node in members - currentMembers' },
+  /* 67 */ { kind: 'if', file, line: 152, column: 10, text: 'not currentMembers - { node } subset members and maySwitchOn(node)' },
+  /* 68 */ { kind: 'assign', file, line: 153, column: 9, text: 'attempts[node].deserted := true', field: 'attempts' },
+  /* 69 */ { kind: 'if', file, line: 156, column: 10, text: 'not currentMembers - { node } subset members and isClosingPorts(node)' },
+  /* 70 */ { kind: 'assign', file, line: 157, column: 9, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 71 */ { kind: 'if', file, line: 161, column: 10, text: 'node not in members and members subset currentMembers' },
+  /* 72 */ { kind: 'assign', file, line: 166, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 73 */ { kind: 'assign', file, line: 167, column: 5, text: 'currentMembers := members', field: 'heard' },
+  /* 74 */ { kind: 'when', file, line: 182, column: 10, text: 'node in rebooted', reason: 'no reboot awaits confirmation' },
+  /* 75 */ { kind: 'assign', file, line: 183, column: 5, text: 'rebooted := rebooted - { node }', field: 'rebooted' },
+  /* 76 */ { kind: 'when', file, line: 190, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
+  /* 77 */ { kind: 'assign', file, line: 191, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
+  /* 78 */ { kind: 'if', file, line: 192, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
+  /* 79 */ { kind: 'assign', file, line: 193, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 80 */ { kind: 'when', file, line: 198, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
+  /* 81 */ { kind: 'assign', file, line: 199, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 82 */ { kind: 'assign', file, line: 205, column: 5, text: 'wanted[node] := request', field: 'wanted' },
+  /* 83 */ { kind: 'assign', file, line: 210, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 84 */ { kind: 'when', file, line: 225, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring was installed meanwhile' },
+  /* 85 */ { kind: 'if', file, line: 227, column: 8, text: 'mustPostpone(node, topology)' },
+  /* 86 */ { kind: 'assign', file, line: 228, column: 7, text: 'postponed := postponed + { node }', field: 'postponed' },
+  /* 87 */ { kind: 'assign', file, line: 232, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: plan(levelsOf(topology, request.action), request.action), void: false, revivable: no d in topology.devices: isFabric(d), held: false, topology: Some(topology) )', field: 'attempts' },
+  /* 88 */ { kind: 'if', file, line: 241, column: 8, text: 'node in rebooted' },
+  /* 89 */ { kind: 'assign', file, line: 242, column: 5, text: 'rebooted := rebooted - { node }', field: 'rebooted' },
+  /* 90 */ { kind: 'if', file, line: 243, column: 8, text: 'request.action == "on"' },
+  /* 91 */ { kind: 'assign', file, line: 277, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
+  /* 92 */ { kind: 'when', file, line: 279, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'the request was withdrawn' },
+  /* 93 */ { kind: 'assign', file, line: 281, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 94 */ { kind: 'when', file, line: 311, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'no call of this device is in progress' },
+  /* 95 */ { kind: 'if', file, line: 314, column: 8, text: 'done' },
+  /* 96 */ { kind: 'assign', file, line: 314, column: 15, text: 'attempts[node].request.succeeded := attempts[node].request.succeeded + { calls[0] }', field: 'attempts' },
+  /* 97 */ { kind: 'if', file, line: 315, column: 8, text: 'inconclusive and calls[0].action == "on"' },
+  /* 98 */ { kind: 'if', file, line: 317, column: 15, text: 'inconclusive and calls[0].action == "list" and fallsBackOnStatus(deviceOf(node, device))' },
+  /* 99 */ { kind: 'if', file, line: 319, column: 15, text: 'attempts[node].surveying' },
 ]
 
 const rules: Rules<FencerConfig, FencerState> = {

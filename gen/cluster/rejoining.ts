@@ -188,7 +188,8 @@ export function withoutEarlyUnfencing(steps: SortedMap<number, Step>, cib: Cib):
 
 /**
  * The fencing that a ring without a majority requests. If two halves each unfenced themselves while they fenced the other, both could
- * stay connected. Each therefore completes its unfencing first.
+ * stay connected. Each therefore completes an unfencing that has begun. One that begins later makes it repeat the fencing (see
+ * `repeatFencings` in `cluster/controller/fencing`).
  */
 export function unfencingFirst(
   actions: SortedMap<number, string>,
@@ -203,7 +204,7 @@ export function unfencingFirst(
  */
 export function stoppingSurvivorsFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const unfencing = setOf<number>(
-    pairs(unfencingsIn(steps)).filter(([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '107:88')))).map(
+    pairs(unfencingsIn(steps)).filter(([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '108:88')))).map(
       ([id, h]) => id
     ),
   )

@@ -370,6 +370,10 @@ machine Fencer {
     if node in proposing { emit SwitchOnFinished(node) }
     proposing := proposing - { node }
     attempts := attempts - { node }
+    // A target that was switched off before this node's own unfencing may unfence itself afterwards (see `repeatFencings`).
+    if attempt.request.action == "on" and currentMembers == { node } {
+      for target in keys(attempts) { attempts[target].void := true }
+    }
     answerQuery(node)
     if answers { wanted := wanted - { node } } else { begin(node) }
   }

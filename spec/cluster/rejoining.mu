@@ -97,7 +97,8 @@ fn withoutEarlyUnfencing(steps: map<int, Step>, cib: Cib): map<int, Step> {
 }
 
 /// The fencing that a ring without a majority requests. If two halves each unfenced themselves while they fenced the other, both could
-/// stay connected. Each therefore completes its unfencing first.
+/// stay connected. Each therefore completes an unfencing that has begun. One that begins later makes it repeat the fencing (see
+/// `repeatFencings` in `cluster/controller/fencing`).
 fn unfencingFirst(actions: map<int, text>, absent: set<int>): map<int, text> =
   if "on" in values(actions) then actions - absent else actions
 

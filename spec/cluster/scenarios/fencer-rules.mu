@@ -3,7 +3,8 @@
 use cluster/authority: unchallenged
 use cluster/fence-levels: Device, Topology
 use cluster/fence-scheduler: UnfencingOverruled
-use cluster/fencer: AwaitReset, CallFenceAgent, FencingOver, FencingWanted, ResetOver, SelfFencing, SwitchOn, selfReset
+use cluster/fencer: AwaitReset, CallFenceAgent, FencingOver, FencingWanted, QueryTopology, ResetOver, SelfFencing,
+  SwitchOn, selfReset
 use cluster/messages: Announce, Cluster
 use cluster/watchdog: ArmWatchdog, DisarmWatchdog, FeedWatchdog, WatchdogStarved
 use cluster/models/abstract-ring: working
@@ -58,6 +59,18 @@ scenario "an unfencing first asks which devices know the node, and repeats an un
   run FencingWanted(2, asking("on") with { restoring: true }) at 1
   run TopologyResult(2, only([working])) at 1
   expect actions(emitted(CallFenceAgent)) == ["on"]
+}
+
+scenario "a node that is alone repeats a fencing that began before the end of its own unfencing" on ScriptedFencer {
+  run Regular(firstRing, { 1 }) at 1
+  run FencingWanted(2, asking("off")) at 1
+  run TopologyResult(2, only([working with { unfences: true }])) at 1
+  run FencingWanted(1, asking("on")) at 1
+  run TopologyResult(1, only([working with { unfences: true }])) at 1
+  run FenceAgentResult("switch", 1, done: true) at 1
+  expect [over.node for over in emitted(FencingOver)] == [1]
+  run FenceAgentResult("switch", 2, done: true) at 1
+  expect emitted(FencingOver) == [] and emitted(QueryTopology) == [QueryTopology(2)]
 }
 
 scenario "a fencing overrules an operator's unfencing, and off replaces a reboot" on ScriptedFenceScheduler {

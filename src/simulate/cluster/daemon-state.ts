@@ -111,8 +111,9 @@ export function hasGrant(machine: Machine): boolean {
   return clusterAt(machine)?.cib.tickets.get('shop') === false
 }
 
-/** Whether its ring may lack the newest CIB, or has rivals. */
+/** Whether its ring has no CIB, may lack the newest one, or has rivals. */
 export function awaitsAuthority(machine: Machine): boolean {
-  const verdict = replicatorAt(machine)?.ringVerdict
+  const { ringVerdict: verdict, wantsCib } = replicatorAt(machine) ?? {}
+  if (wantsCib) return true
   return verdict !== undefined && (!verdict.hasNewest || (verdict.isContested && verdict.absentHeirs.size > 0))
 }

@@ -4,6 +4,7 @@ import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
 import { keptTrial } from './testing/kept-run.ts'
+import { mutant } from './testing/play.ts'
 import { seedOf } from './testing/seeds.ts'
 
 const spec = await shippedSpec()
@@ -148,6 +149,21 @@ test('without the rules for these returns, each unfences a node that runs the re
   expect((await runSchedule(urgent, urgent.faults)).violation?.property).toBe('once')
   expect((await runSchedule({ ...urgent, spec }, urgent.faults)).violation).toBeUndefined()
 }, 300_000)
+
+test('both nodes of a pair need unfencing when their link fails again, and only one of them ends up connected', async () => {
+  const cut = (at, ms) => ({ at, kind: 'partition', on: ['a1'], ms })
+  const flap = async (machines, [timing, ms, again]) => {
+    const trial = { ...keptTrial('isolated-pair', machines), timing }
+    return (await runSchedule(trial, [cut(10_000, ms), cut(again, 25_000)])).violation?.property
+  }
+  const trusting = await mutant('Controller', 'when fencedAlone != {}', 'when false')
+  for (const times of [
+    [15, 4064, 14_495],
+    [40, 5257, 15_539],
+    [58, 6940, 17_778],
+  ])
+    expect([await flap(spec, times), await flap(trusting, times)]).toEqual([undefined, 'once'])
+})
 
 test('a daemon that restarts before it is fenced keeps its resource running', async () => {
   const { violation, log } = await play(both('automatic', { pcmk_delay_base: 9 }, provides), [

@@ -226,3 +226,19 @@ test('a node that lost power before its disk took the CIB counts as one without 
   expect(violation).toBeUndefined()
   expect(log).toMatch(/standby=false of a2 on a1 fails: This partition waits for a2/)
 })
+
+test('a wiped node that has never had quorum does not have each returning node fenced', async () => {
+  const passesOn = await mutant('Controller', 'panics: hadQuorum', 'panics: cib.panics')
+  expect((await play(keptTrial('wiped-among-suicides', spec))).property).toBeUndefined()
+  expect((await play(keptTrial('wiped-among-suicides', passesOn))).property).toBe('recovers')
+})
+
+test('a member whose plan has hung begins no proposed start on its outdated status', async () => {
+  const proposing = machines => {
+    const trial = keptTrial('proposal-after-hung-plan', machines)
+    return play({ ...trial, setup: { ...trial.setup, proposals: true } })
+  }
+  const hasty = await mutant('Controller', 'and not lacksPlan() and dissenter == None', '')
+  expect((await proposing(spec)).property).toBeUndefined()
+  expect((await proposing(hasty)).property).toBe('once')
+})

@@ -76,7 +76,7 @@ test('a node that is renamed before its new cluster has started does not keep th
 
 test('a node that the CIB lacks does not make each returning node fence itself', async () => {
   const like = mutants.find(one => one.machine.name === 'Controller')
-  const changes = [{ from: 'cib.panics and place() != None', to: 'cib.panics' }]
+  const changes = [{ from: 'hadQuorum and place() != None', to: 'cib.panics' }]
   const faulty = await mutatedSpec({ ...like, decl: { ...like.decl, changes } })
   expect((await play(keptTrial('unlisted-survivor', spec))).property).toBeUndefined()
   expect((await play(keptTrial('unlisted-survivor', faulty))).property).toBe('recovers')
