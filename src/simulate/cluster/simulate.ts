@@ -19,8 +19,7 @@
  * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`, `text-checks`, `fencings`, `availability`,
  *    `harmless-steps`.
  * 7. Recovery checks: `recovery`, `runnable`, `convergence`.
- * 8. Random clusters and faults: `draw-setup`, `draw-conf`, `draw-fencing`, `draw-schedule`, `draw-episodes`, `draw-site-faults`,
- *    `draw-storage`, `draw-delays`, `draw-life-cycle`, `draw-texts`, `layouts`, `draw-fault`, `draw-storm`, `draw-defaults`, `swarm`.
+ * 8. Random clusters and faults: the folder `draw`, beginning with `setup` and `schedule`, and `swarm`.
  * 9. The search that coverage steers: `coverage`, `variants`, `steering`.
  */
 
