@@ -1348,7 +1348,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.ring = x.wrote(350, installed)
   state.members = x.wrote(351, all)
   if (x.asked(352, size(all) > 1)) {
-    endSolitude(x)
+    forgetFencedAlone(x)
   }
 }
 
@@ -3215,12 +3215,13 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 function repeatFencings(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(123, size(state.fencedAlone) !== 0)) return // no fencing has preceded the unfencing
-  for (const h of keepKeys(state.replica.cluster.hosts, state.fencedAlone).values) {
+  const targets = keepKeys(state.replica.cluster.hosts, state.fencedAlone)
+  for (const h of targets.values) {
     setHostState(
       x,
       h,
       asOffline(
-        itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:174:49'),
+        itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:174:53'),
         false,
         List.of<History>(),
       ),
@@ -3231,7 +3232,7 @@ function repeatFencings(x: ControllerWork): void {
 }
 
 /** spec/cluster/controller/fencing.mu */
-function endSolitude(x: ControllerWork): void {
+function forgetFencedAlone(x: ControllerWork): void {
   const { state } = x
   state.fencedAlone = x.wrote(125, emptySet<NodeId>())
 }
@@ -3945,7 +3946,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(205, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  // nothing has to be stopped there first
+  if (!x.asked(205, stopDueBeforeUnfencing(gateView(x), node) !== null)) return
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -5630,7 +5632,7 @@ const sites: readonly Site[] = [
   /* 122 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 162, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
   /* 123 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 172, column: 10, text: 'fencedAlone != {}', reason: 'no fencing has preceded the unfencing' },
   /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 175, column: 5, text: 'fencedAlone := {}', field: 'fencedAlone' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 27, text: 'fencedAlone := {}', field: 'fencedAlone' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 178, column: 33, text: 'fencedAlone := {}', field: 'fencedAlone' },
   /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 187, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
   /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 194, column: 5, text: 'fenced := {}', field: 'fenced' },
   /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 198, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
@@ -5710,7 +5712,7 @@ const sites: readonly Site[] = [
   /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
   /* 203 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
   /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'nothing has to be stopped there first' },
   /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
   /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
   /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },

@@ -4,6 +4,7 @@ import type { NodeId } from '../../src/core/machine.ts'
 import {
   alter,
   among,
+  dropKeys,
   emptySet,
   first,
   get,
@@ -19,7 +20,7 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { instanceOf } from '../cluster/cleanup.ts'
 import { type Limits, isBannedFrom, isProbedOn, limitsOf } from '../cluster/gate/limits.ts'
 import {
@@ -293,7 +294,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
 
 /**
  * Unfencing gives the storage back to all that runs on an isolated node. This is the stop of an instance that may still be active
- * there, because its probe or its stop has failed.
+ * there, because its probe or its stop has failed, or because it is unmanaged and has been recovered elsewhere.
  */
 export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null {
   const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '124:50'), '124:27'))
@@ -304,9 +305,30 @@ export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null
     new List<Job>(
       own.histories.items.filter(
         h => roleIn(recordOf(view.roles, node, instanceOf(h))) > stopped &&
-          h.outcomes.items.some(o => isActionEntry(o) && showsFailure(o))
+          (exceedsLimit(view, node, h) || h.outcomes.items.some(o => isActionEntry(o) && showsFailure(o)))
       ).map(h => jobFor(h, taskStop, 0)),
     ),
+  )
+}
+
+/** Whether other nodes already hold this instance's role as often as the configuration allows. */
+export function exceedsLimit(view: GateView, node: NodeId, history: History): boolean {
+  if (!isConfigured(jobFor(history, taskStop, 0), view.cluster.cib)) {
+    return false
+  }
+  const most = limitsOf(view.cluster.cib, history.name).most
+  const roles = mapOf<NodeId, number>(
+    keysOf(view.roles).items.map(n => [n, roleIn(recordOf(view.roles, n, instanceOf(history)))] as const),
+  )
+  return setOf<number>([started, valueAt(roles, node, '142:31')]).items.some(
+    role => size(
+      setOf<NodeId>(
+        pairs(dropKeys(roles, setOf<NodeId>([node]))).filter(([n2, theirs]) => theirs >= role).map(
+          ([n2, theirs]) => n2
+        ),
+      ),
+    ) >=
+      Math.max(1, valueAt(most, role, '143:84'))
   )
 }
 
@@ -314,7 +336,7 @@ export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '138:38'), '138:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '148:38'), '148:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
@@ -379,7 +401,7 @@ export function renumberedHolders(
         !has(limits.numbers, i.number) &&
         roleIn(record) >= role &&
         (role === promoted || i.number === null || has(limits.numbers, null)) &&
-        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '187:55'), '187:32'), i)) {
+        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '197:55'), '197:32'), i)) {
         found = union(found, setOf<Slot>([Slot$({ node: n, number: i.number })]))
       }
     }
@@ -389,8 +411,8 @@ export function renumberedHolders(
 
 /** The highest role that the job's resource may have in a slot. */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '197:37'), '197:14')
-  const anyRole: number = valueAt(limits.most, promoted, '198:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '207:37'), '207:14')
+  const anyRole: number = valueAt(limits.most, promoted, '208:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
@@ -418,7 +440,7 @@ export function isUnknown(history: History): boolean {
 
 export function historyAt(view: GateView, job: Job, slot: Slot): History {
   return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '219:50'), '219:27')),
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '229:50'), '229:27')),
     alter(job, { number: slot.number }),
   )
 }
@@ -430,7 +452,7 @@ export function entriesAt(view: GateView, job: Job, slot: Slot): List<OpHistoryE
 /** Whether `migrate_to` is in flight or has succeeded in a slot. */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '225:42'), '225:19').name
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '235:42'), '235:19').name
   return pendingMigrationTarget(entries) === name2 ||
     given(
       lastAction(entries),

@@ -46,6 +46,7 @@ import {
 } from '../cluster/outcomes.ts'
 import { withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
+import { mustProbeFirst } from '../cluster/rejoining.ts'
 import {
   type Step,
   type StepCommand,
@@ -123,9 +124,9 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '39:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '39:97').meta)))
-    ).map(e => itemAt(cib.resources, e, '37:5').name),
+      e => itemAt(cib.resources, e, '40:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '40:97').meta)))
+    ).map(e => itemAt(cib.resources, e, '38:5').name),
   )
 }
 
@@ -147,7 +148,7 @@ export function isReprobe(step: Step): boolean {
 export function hasUnfenced(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '55:7').unclean &&
+      h => itemAt(work.hosts, h, '56:7').unclean &&
         !steps.values.some(s => same(s.deed, FenceNode$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
@@ -180,12 +181,12 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '72:11').name) && !itemAt(work.resources, r, '72:53').removed
+      r => has(doubted, itemAt(work.resources, r, '73:11').name) && !itemAt(work.resources, r, '73:53').removed
     ).map(r => jobOf(work, r, taskMonitor, monitorKey(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '76:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '77:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
     const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === taskStop)
@@ -205,10 +206,10 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '90:38'), { after: union(valueAt(steps, a, '90:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '91:38'), { after: union(valueAt(steps, a, '91:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '91:15')
+        id3 = int(id3 + 1, '92:15')
       }
     }
   }
@@ -229,15 +230,15 @@ export function repeatsFailedProbe(previous: OpHistoryEntry | null, ending: Agen
  */
 export function withTargetsPrepared(given2: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
-  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '107:12')
+  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '108:12')
   const arriving = mapOf<number | null, Step>(
     given2.values.filter(s => taskOf(s) === taskMigrateFrom).map(
-      s => [itemAt(work.actions, s.action, '108:20').resource, s] as const
+      s => [itemAt(work.actions, s.action, '109:20').resource, s] as const
     ),
   )
   for (const [departure, s2] of pairs(given2)) {
     const arrival = taskOf(s2) === taskMigrateTo
-      ? get(arriving, itemAt(work.actions, s2.action, '110:68').resource)
+      ? get(arriving, itemAt(work.actions, s2.action, '111:68').resource)
       : null
     if (arrival !== null) {
       const it = arrival.deed
@@ -251,8 +252,8 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Sched
             after: s2.after,
           }),
         )
-        steps = put(steps, departure, alter(valueAt(steps, departure, '114:9'), { after: setOf<number>([id]) }))
-        id = int(id + 1, '115:15')
+        steps = put(steps, departure, alter(valueAt(steps, departure, '115:9'), { after: setOf<number>([id]) }))
+        id = int(id + 1, '116:15')
       } else {}
     } else {}
   }
@@ -283,7 +284,7 @@ export function withTargetsStoppedLast(
       it =>
         it.kind === 'Runs' && (it.job.task === taskStop &&
           has(doubted, it.job.name) &&
-          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '131:49')), it.job)))
+          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '132:49')), it.job)))
           ? alter(s2, { after: union(s2.after, fencing) })
           : s2,
     ),
@@ -308,10 +309,10 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
  * neither a history nor a first probe is excluded from resource discovery.
  */
 export function seemsInactive(work: SchedulerState, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '149:10').online || itemAt(work.hosts, host, '149:37').unclean) {
+  if (!itemAt(work.hosts, host, '150:10').online || itemAt(work.hosts, host, '150:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '150:43')), probe)
+  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '151:43')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
@@ -358,7 +359,7 @@ export function stopsOn(step: Step, job: Job, host: number | null): boolean {
  */
 export function endsDanglingMigration(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return steps.values.some(
-    s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '177:69').aborts
+    s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '178:69').aborts
   )
 }
 
@@ -373,7 +374,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Schedu
         it.kind === 'Fences'
           ? it.action !== 'on' && work.resources.items.some(r => includes(r.dangling, it.host))
           : it.kind === 'Runs' && it.job.task === taskStop
-              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '185:46')), it.job).items.some(
+              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '186:46')), it.job).items.some(
                   o => isActionEntry(o) && o.target !== null && showsFailure(o)
                 )
               : false,
@@ -384,14 +385,15 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Schedu
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
- * Satellites do not record migrations, so nothing migrates in a cluster that has any.
+ * Satellites do not record migrations, so nothing migrates in a cluster that has any. Nor does anything migrate while a returning node
+ * may still be isolated, because the scheduler does not order a migration after the unfencing of its target.
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
     return cib
   }
   let barred: SortedSet<string> = dependentsOfAll(cib, dependencies(cib))
-  if (cib.nodes.items.some(node => isSatellite(node))) {
+  if (cib.nodes.items.some(node => isSatellite(node) || mustProbeFirst(nodeHistoryOf(node)))) {
     barred = migratable(cib)
   }
   for (const node2 of cib.nodes.items) {
@@ -412,9 +414,9 @@ export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
   const barred = setOf<string>(
     (size(names) === 0 ? List.of<number>() : indices(cib.resources)).items.filter(
-      e => has(names, itemAt(cib.resources, e, '210:11').name) &&
-        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '210:83'), '210:69'))
-    ).map(e => itemAt(cib.resources, e, '208:5').name),
+      e => has(names, itemAt(cib.resources, e, '214:11').name) &&
+        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '214:83'), '214:69'))
+    ).map(e => itemAt(cib.resources, e, '212:5').name),
   )
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
@@ -441,18 +443,18 @@ export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '228:29'))
+    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '232:29'))
     for (const i2 of indices(own.histories).items.filter(
-      i => has(names, itemAt(own.histories, i, '232:13').name) &&
-        itemAt(own.histories, i, '232:60').outcomes.items.some(o => o.latest)
+      i => has(names, itemAt(own.histories, i, '236:13').name) &&
+        itemAt(own.histories, i, '236:60').outcomes.items.some(o => o.latest)
     )) {
       own = alter(own, {
         histories: replaceAt(
           own.histories,
           i2,
-          alter(itemAt(own.histories, i2, '234:7'), {
+          alter(itemAt(own.histories, i2, '238:7'), {
             outcomes: new List<OpHistoryEntry>(
-              itemAt(own.histories, i2, '238:18').outcomes.items.map(
+              itemAt(own.histories, i2, '242:18').outcomes.items.map(
                 o2 => isActionEntry(o2) &&
                   o2.task === taskMonitor &&
                   o2.status === statusDone &&
@@ -462,11 +464,11 @@ export function withReprobesAsStops(cib: Cib): Cib {
               ),
             ),
           }),
-          '234:7',
+          '238:7',
         ),
       })
       cib2 = alter(cib2, {
-        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '240:39'), own), '240:7'),
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '244:39'), own), '244:7'),
       })
     }
   }
@@ -481,7 +483,7 @@ export function withReprobesAsStops(cib: Cib): Cib {
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '250:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '254:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -498,8 +500,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '260:39'), alter(own, { histories })),
-          '260:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '264:39'), alter(own, { histories })),
+          '264:7',
         ),
       })
     }
@@ -554,9 +556,9 @@ export function deadlockedMigrations(transition: Transition): SortedSet<string> 
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '299:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '303:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '297:20').resource ?? 0, '297:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '301:20').resource ?? 0, '301:5').name),
   )
 }
 
@@ -587,15 +589,15 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
 export function routesOf(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '326:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '330:23').resource ?? 0)] as const
     ),
   )
 }
 
 export function routeOf(work: SchedulerState, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '332:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '333:24').place ?? 0, '333:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '336:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '337:24').place ?? 0, '337:13').name,
   })
 }
 

@@ -16,6 +16,7 @@ use cluster/outcomes: AgentResult, Job, NodeHistory, awaitsReload, historyOf, wi
   lastAction, showsFailure, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne,
   withOutcomes
 use cluster/recovery: lineage
+use cluster/rejoining: mustProbeFirst
 use cluster/steps: Step, hostOf, jobOf, probedResource, runScheduler, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions/actions: monitorKey
@@ -189,11 +190,14 @@ fn endsBrokenMigration(steps: map<int, Step>, work: SchedulerState): bool =
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
 /// partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
-/// Satellites do not record migrations, so nothing migrates in a cluster that has any.
+/// Satellites do not record migrations, so nothing migrates in a cluster that has any. Nor does anything migrate while a returning node
+/// may still be isolated, because the scheduler does not order a migration after the unfencing of its target.
 fn withSafeMigrations(cib: Cib): Cib {
   if migratable(cib) == {} { return cib }
   var barred = dependentsOfAll(cib, dependencies(cib))
-  if exists node in cib.nodes: isSatellite(node) { barred := migratable(cib) }
+  if exists node in cib.nodes: isSatellite(node) or mustProbeFirst(nodeHistoryOf(node)) {
+    barred := migratable(cib)
+  }
   for node in cib.nodes {
     barred :=
       barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) and not awaitsReload(h, cib) }

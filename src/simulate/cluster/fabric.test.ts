@@ -139,6 +139,7 @@ test('without the rules for these returns, each unfences a node that runs the re
     { from: 'if quorum() then doubtfulSurvivors', to: 'if false then doubtfulSurvivors' },
     { from: 'probingBeforeUnfencing(steps, cib)', to: 'steps' },
     { from: 'withoutEarlyUnfencing(steps, cib)', to: 'steps' },
+    { from: 'exceedsLimit(view, node, h) or', to: '' },
   ]
   const like = (await simulatedMutants()).find(one => one.machine.name === 'Controller')
   const machines = await mutatedSpec({ ...like, decl: { ...like.decl, changes } })
@@ -150,7 +151,7 @@ test('without the rules for these returns, each unfences a node that runs the re
   expect((await runSchedule({ ...urgent, spec }, urgent.faults)).violation).toBeUndefined()
 }, 300_000)
 
-test('both nodes of a pair need unfencing when their link fails again, and only one of them ends up connected', async () => {
+test('both nodes of a pair need unfencing when their link fails again, and no resource runs on two connected nodes', async () => {
   const cut = (at, ms) => ({ at, kind: 'partition', on: ['a1'], ms })
   const flap = async (machines, [timing, ms, again]) => {
     const trial = { ...keptTrial('isolated-pair', machines), timing }
@@ -163,6 +164,44 @@ test('both nodes of a pair need unfencing when their link fails again, and only 
     [58, 6940, 17_778],
   ])
     expect([await flap(spec, times), await flap(trusting, times)]).toEqual([undefined, 'once'])
+})
+
+test('an isolated node is not unfenced while its unmanaged resource also runs elsewhere', async () => {
+  const unmanaged = { at: 38_000, kind: 'maintenance', action: 'resource', subject: 'web', on: ['a1'], ms: 25_000 }
+  const returning = machines =>
+    play(both('automatic', {}, provides), [killed, unmanaged], {
+      machines,
+      web: dummy('web') + dummy('mail'),
+      constraints: '<rsc_location id="back" rsc="mail" node="a3" score="100"/>',
+    })
+  const { violation, log } = await returning(spec)
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/refused to unfence a3.*end of maintenance.*a3: \[web is no longer.*a3: \[is reconnected/s)
+  const careless = await mutant('Controller', 'exceedsLimit(view, node, h) or', '')
+  expect((await returning(careless)).violation?.property).toBe('once')
+})
+
+test('nothing migrates to a node that has yet to be unfenced', async () => {
+  const web = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy">${pairs('meta_attributes', 'live', { 'allow-migrate': true })}</primitive>`
+  const constraints = '<rsc_location id="back" rsc="mail" node="a3" score="100"/>'
+  const faults = [
+    { at: 15_000, kind: 'resource-edit', action: 'disable', subject: 'web', on: ['a1'], ms: 15_000 },
+    freeze,
+  ]
+  const arrivesIsolated = async machines => {
+    const { log } = await play(both('automatic', {}, provides), faults, {
+      web: web + dummy('mail'),
+      constraints,
+      machines,
+    })
+    return /a3: \[is isolated.*?(is reconnected|a3: \[web is active)/s.exec(log)[1] !== 'is reconnected'
+  }
+  const hasty = await mutant(
+    'Controller',
+    'isSatellite(node) or mustProbeFirst(nodeHistoryOf(node))',
+    'isSatellite(node)',
+  )
+  expect([await arrivesIsolated(spec), await arrivesIsolated(hasty)]).toEqual([false, true])
 })
 
 test('a daemon that restarts before it is fenced keeps its resource running', async () => {

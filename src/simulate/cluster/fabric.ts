@@ -21,13 +21,13 @@ export function closePath(world: World, target: Machine, path: Supply): void {
 
 export function openPath(world: World, target: Machine, path: Supply, hasRejoined: boolean): void {
   const ring = membersAt(target)?.size ?? 0
-  if (hasRejoined && 2 * ring <= (target.site?.machines.length ?? 0) && ring > 0)
-    report(world, target, { kind: 'Contested', machine: target.nodeid })
+  const isContested = hasRejoined && 2 * ring <= (target.site?.machines.length ?? 0) && ring > 0
+  if (isContested) report(world, target, { kind: 'Contested', machine: target.nodeid })
   const wasIsolated = isIsolated(target)
   target.closedPaths.delete(path)
   if (!wasIsolated) return
-  // The guarantees assume that a machine with unmanaged resources is reset before it is unfenced.
-  if (hasRejoined && inMaintenance(target) && target.resources.size > 0) setPower(world, target, false)
+  // The guarantees assume that a half of a split cluster is reset before it is unfenced, if it has unmanaged resources.
+  if (isContested && inMaintenance(target) && target.resources.size > 0) setPower(world, target, false)
   world.log(target.name, '[is reconnected]')
   report(world, target, { kind: 'Reconnected', machine: target.nodeid, clean: hasRejoined })
   for (const one of world.observers) one.isolation?.(target)

@@ -121,7 +121,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
       if (kind === 'Delegate') return signal => sendSignal(allSites, signal, world.sites.indexOf(machine.site as Site))
       if (kind === 'ActivationRefused')
-        return signal => isDueToTrouble(world, signal as ActivationRefused) || sendToSite(machine, signal)
+        return signal => isRightlyRefused(world, signal as ActivationRefused) || sendToSite(machine, signal)
       if (kind === 'PlanFailed' || kind === 'PlansDiffer')
         return signal => isPlanted(machine, kind) || sendToSite(machine, signal)
       if (kind === 'FencingOver' && world.setup.spares)
@@ -175,6 +175,13 @@ export function holdersOf(where: World | Site, resource: string, promoted: boole
   return [...where.machines, ...('remotes' in where ? where.remotes : [])].filter(
     ({ resources }) => resources.has(resource) && (!promoted || resources.get(resource)?.promoted),
   )
+}
+
+/** The cluster cannot stop an unmanaged resource, so the gate keeps its node isolated if it really runs elsewhere too. */
+function isRightlyRefused(world: World, refused: ActivationRefused): boolean {
+  const { node, job, refusal } = refused
+  const holders = refusal.kind === 'ActiveWhileIsolated' ? holdersOf(world, job.name, false) : []
+  return (holders.length > 1 && holders.some(one => one.nodeid === node)) || isDueToTrouble(world, refused)
 }
 
 /** The monitors know machines by their ids. A fencer may still know an id by the name of an earlier machine, and has then found that off. */
