@@ -1,19 +1,21 @@
-import { spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 
 const root = path.resolve(import.meta.dirname, '..', '..')
 
-/** Vitest's global setup: compiles the program if its sources have changed. It ignores type errors, which `npm run types` reports. */
+/** Vitest's global setup: compiles the program if its sources have changed. */
 export default function build(): void {
   // Coverage needs source maps, so it forces a build. Later runs can reuse that build.
   const mapped = process.env.NODE_V8_COVERAGE !== undefined
   if (!mapped && newest('src', 'gen', 'conformance', 'spec', 'package-lock.json', 'tsconfig.json') < builtAt()) return
-  run('node_modules/.bin/nearleyc', 'src/lang/grammar.ne', '-o', 'src/lang/grammar.gen.ts')
-  run('node_modules/.bin/tsc', '-p', 'tsconfig.json', '--noCheck', ...(mapped ? ['--inlineSourceMap'] : []))
-  run(process.execPath, 'dist/src/testing/prune-dist.js')
-  run(process.execPath, 'dist/src/spec-loader/keep-trees.js')
-  if (!mapped) run(process.execPath, 'dist/src/cli/bundle/build.js')
+  // The build runs the parser, which must not count as tested. Node would restore a variable that is only deleted.
+  const env = { ...process.env, NODE_V8_COVERAGE: '' }
+  execFileSync(process.execPath, ['src/project/build.ts', ...(mapped ? ['--coverage'] : [])], {
+    cwd: root,
+    env,
+    stdio: 'inherit',
+  })
 }
 
 /** The time at which the last build ended. */
@@ -29,11 +31,4 @@ function newest(...places: readonly string[]): number {
     return [at, ...within.map(name => path.join(at, name))]
   })
   return Math.max(...all.map(one => statSync(one).mtimeMs))
-}
-
-function run(command: string, ...args: readonly string[]): void {
-  // The build runs the parser, which must not count as tested. Node would restore a variable that is only deleted.
-  const env = { ...process.env, NODE_V8_COVERAGE: '' }
-  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: root, env, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`${command} ${args.join(' ')}\n${error ?? ''}${stdout}${stderr}`)
 }
