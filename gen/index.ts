@@ -225,7 +225,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Operator: () => import('./ticket/models/ticket.ts').then(one => one.Operator),
   SlowService: () => import('./ticket/models/wide.ts').then(one => one.SlowService),
   ForceRecord: () => import('./ticket/models/wide.ts').then(one => one.ForceRecord),
-  EarlierRelease: () => import('./ticket/models/wide.ts').then(one => one.EarlierRelease),
+  NoStatements: () => import('./ticket/models/wide.ts').then(one => one.NoStatements),
   TicketLaws: () => import('./ticket/properties/captures.ts').then(one => one.TicketLaws),
   GrantsApart: () => import('./ticket/properties/captures.ts').then(one => one.GrantsApart),
   TicketConverges: () => import('./ticket/properties/convergence.ts').then(one => one.TicketConverges),

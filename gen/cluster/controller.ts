@@ -374,8 +374,7 @@ import {
   replansAtResult,
   replansAtStep,
 } from '../cluster/planner/replanning.ts'
-import { rivalsIn } from '../cluster/planner/rivals.ts'
-import { knowsAuthority } from '../cluster/previous-release.ts'
+import { presumedRivals } from '../cluster/previous-release.ts'
 import {
   type StepIndex,
   StepIndexShape,
@@ -672,6 +671,7 @@ const PlanInput$ = maker<PlanInput>(
   'unfencingFailed',
   'deadManFailed',
   'roles',
+  'hasPreviousRelease',
   'rebooting',
   'inGracePeriod',
   'doubted',
@@ -723,8 +723,8 @@ export interface ControllerState {
   readonly knowledge: SortedMap<NodeId, Knowledge>
   /** Replicated. What `cluster/authority` says of this ring. */
   readonly ringVerdict: RingVerdict
-  /** Replicated. The ring has a member of the previous release, and decides as that does. */
-  readonly hasEarlierRelease: boolean
+  /** Replicated. The ring has a member of the previous release. Only `cluster/previous-release` decides by it. */
+  readonly hasPreviousRelease: boolean
   /**
    * Local. The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
    */
@@ -938,7 +938,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     reports: emptyMap<NodeId, MemberStatus>(),
     knowledge: emptyMap<NodeId, Knowledge>(),
     ringVerdict: unchallenged,
-    hasEarlierRelease: false,
+    hasPreviousRelease: false,
     quorate: false,
     fresh: true,
     since: 0,
@@ -1018,7 +1018,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     reports: state.reports,
     knowledge: state.knowledge,
     ringVerdict: state.ringVerdict,
-    hasEarlierRelease: state.hasEarlierRelease,
+    hasPreviousRelease: state.hasPreviousRelease,
     quorate: state.quorate,
     fresh: state.fresh,
     since: state.since,
@@ -1357,9 +1357,12 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  * has satellites, the report waits until all members track them (`SatellitesSupported`).
  * (spec/cluster/controller/status-exchange.mu)
  */
-function onSynchronized(x: ControllerWork, { cluster, changed, verdict, protocol }: Synchronized): void {
+function onSynchronized(
+  x: ControllerWork,
+  { cluster, changed, verdict, hasPreviousRelease: isMixed }: Synchronized,
+): void {
   const { state } = x
-  state.hasEarlierRelease = x.wrote(353, !knowsAuthority(protocol))
+  state.hasPreviousRelease = x.wrote(353, isMixed)
   state.ringVerdict = x.wrote(354, verdict)
   doubtMigratable(x, cluster.cib)
   configureOfController(
@@ -1396,7 +1399,7 @@ function onStartupTimeout(x: ControllerWork): void {
   // only the member with the lowest id sends this
   if (!x.asked(
     360,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:255:18'),
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:254:18'),
   )) return x.refuse(360)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
@@ -1831,13 +1834,13 @@ function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged):
   state.attributes = x.wrote(415, written)
   // the first transition on this ring will use them
   if (!x.asked(416, state.phase === 'Acting')) return x.refuse(416)
-  if (x.asked(417, !state.hasEarlierRelease && !affectsPlan(state.replica.cluster.cib, before2, written))) {
+  if (x.asked(417, !affectsPlan(state.replica.cluster.cib, before2, written))) {
     countEvent(x)
     return
   }
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
-    : state.stale && (size(state.restarting) === 0 || state.hasEarlierRelease)
+    : state.stale && size(state.restarting) === 0
         ? state.restarting
         : union(
             state.restarting,
@@ -1860,11 +1863,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:77:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:78:13')
   setHostState(
     x,
     h,
-    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:78:30'), theirs),
+    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:79:30'), theirs),
   )
   reconcileRoles(x, setOf<NodeId>([node]))
   finish(
@@ -1888,17 +1891,17 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
   if (!x.asked(419, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(419)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:91:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:92:13')
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
-  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:94:28')))
+  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:95:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
       420,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:96:23'),
-          'spec/cluster/controller/satellites.mu:96:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:97:23'),
+          'spec/cluster/controller/satellites.mu:97:17',
         ),
       ) ===
         h,
@@ -2329,19 +2332,19 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:105:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:104:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:109:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:108:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:106:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:106:59'))),
         ),
       ] as const
     ),
@@ -2393,7 +2396,7 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:151:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:150:48'), { quorate: now }),
     ),
   )
 }
@@ -2406,10 +2409,10 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:152:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:153:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:152:38').own,
           job,
           ending,
         ),
@@ -2426,12 +2429,12 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:156:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:155:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:156:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:155:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:156:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:155:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2446,10 +2449,10 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:157:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:157:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:156:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:156:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:157:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:156:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2470,9 +2473,9 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:161:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:160:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:161:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:160:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2490,7 +2493,7 @@ function noteProbed(x: ControllerWork, h: number, job: Job): void {
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:166:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2514,9 +2517,9 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:175:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:174:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:175:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:174:51').own),
             true,
           ),
         }),
@@ -2526,15 +2529,15 @@ function admitSurvivors(x: ControllerWork): void {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:180:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:179:18').unprobed.items) {
       state.reports = x.wrote(
         35,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:180:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:180:48').own,
               job,
             ),
           }),
@@ -2549,7 +2552,7 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:184:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:183:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2572,17 +2575,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(40, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:205:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:205:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:204:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:204:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:206:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:205:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:206:9',
+          'spec/cluster/controller/status-exchange.mu:205:9',
         ),
       })
     } else {
@@ -2591,18 +2594,18 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:208:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:207:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:208:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:207:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:208:9',
+          'spec/cluster/controller/status-exchange.mu:207:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:211:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:210:78'))
     ).map(([n2, h2]) => n2),
   )
   if (x.asked(41, size(down) !== 0)) {
@@ -2615,14 +2618,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:215:16',
+      'spec/cluster/controller/status-exchange.mu:214:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:217:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:216:51'),
     ),
   })
   beginReplica(x, cib)
@@ -2845,11 +2848,10 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   if (x.asked(
     76,
-    !state.hasEarlierRelease &&
-      has(
-        $attempt<SortedSet<string>>(() => inMaintenanceOn(host, state.replica.cluster.cib)) ?? emptySet<string>(),
-        name2,
-      ),
+    has(
+      $attempt<SortedSet<string>>(() => inMaintenanceOn(host, state.replica.cluster.cib)) ?? emptySet<string>(),
+      name2,
+    ),
   )) {
     applyCleanup(
       x,
@@ -3568,8 +3570,8 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 }
 
 /**
- * A ring node is about to count as fenced. If it was a rival, the missing satellites get a new grace period. They may have followed a
- * rival of release 0.7.0. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
+ * A ring node is about to count as fenced. If it was a rival, the missing satellites get a new grace period. No parent has served them
+ * meanwhile. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
  * (spec/cluster/controller/satellites.mu)
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
@@ -3579,12 +3581,12 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   // it was no rival
   if (!x.asked(
     161,
-    has(union(rivals(x), rivalsIn(cluster)), node) &&
+    has(union(rivals(x), presumedRivals(state.hasPreviousRelease, cluster)), node) &&
       !isClean(
         itemAt(
           cluster.cib.nodes,
-          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:60:81'),
-          'spec/cluster/controller/satellites.mu:60:63',
+          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:41'),
+          'spec/cluster/controller/satellites.mu:61:23',
         ),
       ),
   )) return
@@ -3592,7 +3594,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     without(
       setOf<NodeId>(
         pairs(state.remotes).filter(
-          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:62:61'))
+          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:63:61'))
         ).map(([h, n]) => n),
       ),
       online(x),
@@ -3602,7 +3604,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   if (!x.asked(162, size(missing) !== 0)) return // no satellite waits for its fencing
   state.held = x.wrote(163, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(164, self === min(state.members, 'spec/cluster/controller/satellites.mu:66:16'))) {
+  if (x.asked(164, self === min(state.members, 'spec/cluster/controller/satellites.mu:67:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3613,7 +3615,7 @@ function commandSatellite(x: ControllerWork, host: number, directive: Directive)
   if (x.asked(165, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:71:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:72:54'),
       directive,
     }))
   }
@@ -4857,7 +4859,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:295:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:296:45').action
   if (x.asked(335, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
@@ -4884,13 +4886,13 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:312:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:313:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:314:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:315:59'))
         : false,
   )
   if (x.asked(340, hostOf(step) === null || unreachable)) {
@@ -4902,7 +4904,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:321:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:322:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(343, withBegun(state.index, id, step.deed))
@@ -5478,6 +5480,7 @@ function planInput(x: ControllerReading): PlanInput {
     unfencingFailed: state.unfencingFailed,
     deadManFailed: state.deadManFailed,
     roles: bindingRoles(x),
+    hasPreviousRelease: state.hasPreviousRelease,
     rebooting: nodesBeingRebooted(state.reports),
     inGracePeriod: state.unheard,
     doubted: state.doubted,
@@ -5518,45 +5521,45 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'known.neverQuorate' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'not known.canPlan' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 8, text: 'members subset keys(reports)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'node != from' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 166, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 10, text: 'n == self' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 12, text: 'n == self' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 199, column: 5, text: 'become Acting', field: 'phase' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 200, column: 8, text: 'tracksSurvivors()' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'n in members' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 8, text: 'down != {}' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 8, text: 'awaitingNodes' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 225, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 226, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 8, text: 'quorum()' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 262, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 268, column: 8, text: 'fresh and not awaitingNodes and actsAsQuorate()' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 268, column: 58, text: 'fresh := false', field: 'fresh' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 141, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 8, text: 'known.neverQuorate' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'not known.canPlan' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 8, text: 'members subset keys(reports)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 8, text: 'node != from' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 165, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 166, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 10, text: 'n == self' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 12, text: 'n == self' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 198, column: 5, text: 'become Acting', field: 'phase' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 199, column: 8, text: 'tracksSurvivors()' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 10, text: 'n in members' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 211, column: 8, text: 'down != {}' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 221, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 224, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 225, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 244, column: 8, text: 'quorum()' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 261, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 267, column: 8, text: 'fresh and not awaitingNodes and actsAsQuorate()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 267, column: 58, text: 'fresh := false', field: 'fresh' },
   /* 50 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 52 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
@@ -5583,7 +5586,7 @@ const sites: readonly Site[] = [
   /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 54, column: 5, text: 'survived := false', field: 'survived' },
   /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 55, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
   /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 57, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'not hasEarlierRelease and name in attempt(inMaintenanceOn(host, replica.cluster.cib)) ?? {}' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'name in attempt(inMaintenanceOn(host, replica.cluster.cib)) ?? {}' },
   /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
   /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 59, column: 8, text: 'Some(host) == place()' },
@@ -5668,11 +5671,11 @@ const sites: readonly Site[] = [
   /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'awaitingSatellites := true', field: 'held' },
   /* 160 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in rivals() + rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'self == min(members)' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 8, text: 'host in remotes' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in rivals() + presumedRivals(hasPreviousRelease, cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 8, text: 'self == min(members)' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 72, column: 8, text: 'host in remotes' },
   /* 166 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 18, text: 'node == self' },
   /* 167 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 41, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 168 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 67, column: 8, text: 'exposed' },
@@ -5828,46 +5831,46 @@ const sites: readonly Site[] = [
   /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
   /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 7, text: 'steps := steps - { id }', field: 'steps' },
   /* 320 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 203, column: 11, text: 'unblockedLasting() != {}' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'planned == None' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 245, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'plan.begins' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 279, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'job.task == taskStart' },
-  /* 336 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
-  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
-  /* 338 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
-  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'Some(h) == place()' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 342 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 345 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 347 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'planned == None' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 8, text: 'plan.begins' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 280, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 8, text: 'job.task == taskStart' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'route != None' },
+  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 303, column: 10, text: 'not isWithheld', reason: 'the ring has yet to learn that the right to it has ended' },
+  /* 338 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'h in remotes' },
+  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 307, column: 8, text: 'Some(h) == place()' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 320, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 342 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 336, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 345 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 353, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 347 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 355, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 8, text: 'size(all) > 1' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'hasEarlierRelease := not knowsAuthority(protocol)', field: 'hasEarlierRelease' },
-  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
-  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'self in keys(reports)' },
-  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'not now' },
-  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 255, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'members := {}', field: 'members' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'members := all', field: 'members' },
+  /* 352 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 8, text: 'size(all) > 1' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'hasPreviousRelease := isMixed', field: 'hasPreviousRelease' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'ringVerdict := verdict', field: 'ringVerdict' },
+  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 89, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 191, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 8, text: 'self in keys(reports)' },
+  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'not now' },
+  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 254, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
   /* 361 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
   /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
   /* 363 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
@@ -5924,15 +5927,15 @@ const sites: readonly Site[] = [
   /* 414 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
   /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'attributes := written', field: 'attributes' },
   /* 416 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not hasEarlierRelease and not affectsPlan(replica.cluster.cib, before, written)' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 114, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 8, text: 'without != inGracePeriod' },
-  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 118, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'not affectsPlan(replica.cluster.cib, before, written)' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 99, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 8, text: 'without != inGracePeriod' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 119, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 120, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
   /* 426 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 30, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
   /* 427 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 49, column: 8, text: 'phase == Acting and underWay()' },
   /* 428 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 59, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
@@ -5971,7 +5974,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
     { name: 'knowledge', shape: { kind: 'map', key: { kind: 'node' }, of: KnowledgeShape }, durable: false },
     { name: 'ringVerdict', shape: RingVerdictShape, durable: false },
-    { name: 'hasEarlierRelease', shape: { kind: 'bool' }, durable: false },
+    { name: 'hasPreviousRelease', shape: { kind: 'bool' }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },
@@ -6193,7 +6196,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   name: 'Controller',
   module: 'cluster/controller',
   hash: $hashes['cluster/controller.Controller'],
-  imports: '7f27c5b48a2b7fc8',
+  imports: '4641ef350efbbfca',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -31,7 +31,7 @@ export type EditDescription = Rec & {
  * An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
  * the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
  * deleted. The XML includes the standby state of every node, so an edit that changes it clears `Configuration.standby`.
- * Nothing reads `bytes`, but protocol 11 has that field.
+ * Nothing reads `bytes`, but it is part of the wire format.
  */
 export type Edit = Rec & {
   readonly token: string
@@ -170,30 +170,22 @@ export function withEntry(history: List<HistoryEntry>, entry: HistoryEntry): Lis
 
 /**
  * Adds an edit to the log, and trims the history, in which routine edits do not count. The newest entry is kept whatever its size, so
- * the last edit can always be undone. Without `knowsRoutine`, all edits are alike: a member of release 0.7.0 must get the same log.
+ * the last edit can always be undone.
  */
-export function withEditLogged(
-  log: EditLog,
-  origin: NodeId,
-  edit: Edit,
-  epoch: number,
-  knowsRoutine: boolean,
-): EditLog {
+export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
   const newest = HistoryEntry$({ epoch, origin, remark: edit.remark })
   let history: List<HistoryEntry> = List.of<HistoryEntry>()
   let bytes: number = 0
   let counted: number = 0
-  for (const entry of (knowsRoutine
-    ? withEntry(log.history, newest)
-    : concat(List.of<HistoryEntry>(newest), log.history)).items) {
+  for (const entry of withEntry(log.history, newest).items) {
     if (size(history) !== 0) {
       bytes = int(bytes + entry.remark.bytes, '68:33')
     }
     if (counted < longestHistory && bytes <= mostHistoryBytes) {
       history = append(history, entry)
     }
-    if (!(knowsRoutine && isRoutine(entry))) {
-      counted = int(counted + 1, '70:61')
+    if (!isRoutine(entry)) {
+      counted = int(counted + 1, '70:42')
     }
   }
   return EditLog$({

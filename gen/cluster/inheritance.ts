@@ -467,7 +467,7 @@ export const Inheritance: Machine<InheritanceConfig, InheritanceState, {
   name: 'Inheritance',
   module: 'cluster/inheritance',
   hash: $hashes['cluster/inheritance.Inheritance'],
-  imports: 'dc86e0bc2ce830e3',
+  imports: '3384b8f0e09f4a02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -476,14 +476,14 @@ export type StateSetAside = Rec & {
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. `protocol` is the newest that all members have.
+ * this node's previous configuration. `hasPreviousRelease` is for `cluster/previous-release`.
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
   readonly verdict: RingVerdict
-  readonly protocol: number
+  readonly hasPreviousRelease: boolean
 }
 
 /**
@@ -1290,7 +1290,7 @@ export const SynchronizedShape: RecordShape = {
     { name: 'cluster', shape: ClusterShape },
     { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'verdict', shape: RingVerdictShape },
-    { name: 'protocol', shape: { kind: 'int' } },
+    { name: 'hasPreviousRelease', shape: { kind: 'bool' } },
   ],
 }
 

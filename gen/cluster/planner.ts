@@ -56,7 +56,7 @@ import { inFormerOrder, withoutDependentMigrations } from '../cluster/planner/fo
 import { withHiddenRoles } from '../cluster/planner/hidden-roles.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
-import { fencingRivalsFirst } from '../cluster/planner/rivals.ts'
+import { fencingRivalsFirst } from '../cluster/previous-release.ts'
 import { probesFirst, withoutAnsweredProbes } from '../cluster/probes-first.ts'
 import { overdueClearings } from '../cluster/recheck.ts'
 import {
@@ -127,6 +127,7 @@ export type PlanInput = Rec & {
   readonly unfencingFailed: boolean
   readonly deadManFailed: boolean
   readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
+  readonly hasPreviousRelease: boolean
   readonly rebooting: SortedSet<NodeId>
   readonly inGracePeriod: SortedSet<NodeId>
   readonly doubted: SortedSet<string>
@@ -176,6 +177,7 @@ export const PlanInputShape: RecordShape = {
         of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
       },
     },
+    { name: 'hasPreviousRelease', shape: { kind: 'bool' } },
     { name: 'rebooting', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'inGracePeriod', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
@@ -217,6 +219,7 @@ const PlanInput$ = maker<PlanInput>(
   'unfencingFailed',
   'deadManFailed',
   'roles',
+  'hasPreviousRelease',
   'rebooting',
   'inGracePeriod',
   'doubted',
@@ -252,6 +255,7 @@ export function idleInput(cib: Cib): PlanInput {
     unfencingFailed: false,
     deadManFailed: false,
     roles: null,
+    hasPreviousRelease: false,
     rebooting: emptySet<NodeId>(),
     inGracePeriod: emptySet<NodeId>(),
     doubted: emptySet<string>(),
@@ -429,9 +433,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '206:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '207:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '207:37'), history), '207:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '208:37'), history), '208:5'),
     })
   }
   cib2 = withNewcomersBanned(cib2, input2.cluster.hosts, input2.memory)
@@ -480,7 +484,7 @@ export function possibleSteps(
   if (size(away) !== 0) {
     steps2 = afterOpenProbes(independentOf(steps2, work, away), input2.cluster.cib, away)
   }
-  steps2 = fencingRivalsFirst(steps2, input2.cluster)
+  steps2 = fencingRivalsFirst(steps2, input2.hasPreviousRelease, input2.cluster)
   steps2 = unfencingOnlyWithQuorum(steps2, work)
   steps2 = stoppingSurvivorsFirst(steps2, cib)
   return steps2

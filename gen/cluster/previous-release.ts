@@ -1,42 +1,104 @@
 // Written by `npm run gen` from spec/cluster/previous-release.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { emptySet, has, keepPairs, pairs } from '../../src/core/ops.ts'
-import { type SortedMap, type SortedSet, same, setOf } from '../../src/core/value.ts'
-import type { CommitState } from '../cluster/revisions.ts'
-import type { Ring } from '../totem/types.ts'
+import {
+  alter,
+  emptySet,
+  given,
+  has,
+  keepKeys,
+  only,
+  pairs,
+  put,
+  size,
+  toSet,
+  union,
+  valuesOf,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import { type Cluster, ringNodesOf, satellitesOf } from '../cluster/messages.ts'
+import { isOnline } from '../cluster/peers.ts'
+import { type Step, withPredecessors } from '../cluster/steps.ts'
 
 /**
- * What a ring does differently while it has a member of release 0.7.0, whose decisions must be the same (see `cluster/versions`).
- * Such a ring acts whenever it has quorum.
+ * Everything that serves members of release 0.8.0, which has protocol 12. A ring with such a member must decide as that does (see
+ * `cluster/versions`). Other modules only pass `hasPreviousRelease` on to these functions, as
+ * src/spec-loader/previous-release.test.ts checks.
  */
 
-/** Whether all members apply `cluster/authority`. */
-export function knowsAuthority(protocol: number): boolean {
-  return protocol >= 12
+const file = 'spec/cluster/previous-release.mu'
+const { itemAt, valueAt } = partialOps(file)
+
+/**
+ * The attribute with the ids of the nodes that a member has last seen with sbd. Release 0.8.0 ignores the daemon of a node that it lacks.
+ */
+export const sbdIdsAttribute: string = '#sbd-nodes'
+
+export function isPreviousProtocol(protocol: number): boolean {
+  return protocol < 13
 }
 
 /**
- * The sides of a split pair have formed rings with the same number, and both may have changed the CIB until one fenced the other. These
- * members yield to the survivor, however many changes they have made.
+ * Release 0.8.0 takes the absent ring nodes for possible parents of satellites unless they are fewer than the members, even if they
+ * have no authority.
  */
-export function fencedRivals(protocol: number, candidates: SortedMap<NodeId, CommitState>): SortedSet<NodeId> {
-  if (knowsAuthority(protocol)) {
+export function presumedRivals(hasPreviousRelease: boolean, cluster: Cluster): SortedSet<NodeId> {
+  if (!hasPreviousRelease) {
     return emptySet<NodeId>()
   }
-  const states = keepPairs(candidates, (n, one) => one.revision.epoch > 0)
-  const survivors = setOf<Ring>(states.values.filter(one2 => !one2.restored).map(one2 => one2.revision.ring))
-  return setOf<NodeId>(
-    pairs(states).filter(
-      ([n2, one3]) => !has(survivors, one3.revision.ring) &&
-        survivors.items.some(ring => ring.seq === one3.revision.ring.seq)
-    ).map(([n2, one3]) => n2),
+  const ringNodes = ringNodesOf(cluster)
+  const absent = only(ringNodes, n => !isOnline(itemAt(cluster.cib.nodes, valueAt(cluster.hosts, n, '19:76'), '19:58')))
+  return 2 * size(absent) >= size(ringNodes) ? absent : emptySet<NodeId>()
+}
+
+/** The steps that switch off or reboot these nodes. */
+export function fencingsOf(
+  steps: SortedMap<number, Step>,
+  cluster: Cluster,
+  nodes: SortedSet<NodeId>,
+): SortedSet<number> {
+  const hosts = toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
+  return setOf<number>(
+    pairs(steps).filter(
+      ([id, s]) => given(s.deed, it => it.kind === 'Fences' ? has(hosts, it.host) && it.action !== 'on' : false)
+    ).map(([id, s]) => id),
   )
 }
 
-/**
- * Whether a restarted member undoes an unconfirmed change although a later ring has used it: it does if it has another such change.
- */
-export function undoesUsedChange(protocol: number, restarted: CommitState, holder: CommitState): boolean {
-  return !knowsAuthority(protocol) && !same(restarted.revision, holder.committed)
+/** Orders the fencing of the satellites that are offline after that of the presumed rivals. */
+export function fencingRivalsFirst(
+  steps: SortedMap<number, Step>,
+  hasPreviousRelease: boolean,
+  cluster: Cluster,
+): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  if (!hasPreviousRelease) {
+    return steps2
+  }
+  const missing = only(
+    satellitesOf(cluster),
+    n => !isOnline(itemAt(cluster.cib.nodes, valueAt(cluster.hosts, n, '39:89'), '39:71')),
+  )
+  if (size(missing) === 0) {
+    return steps2
+  }
+  const ofSatellites = fencingsOf(steps2, cluster, missing)
+  const ofRivals = fencingsOf(steps2, cluster, presumedRivals(hasPreviousRelease, cluster))
+  for (const id of ofRivals.items) {
+    steps2 = put(
+      steps2,
+      id,
+      alter(valueAt(steps2, id, '44:24'), { after: without(valueAt(steps2, id, '44:43').after, ofSatellites) }),
+    )
+  }
+  for (const id2 of without(ofSatellites, withPredecessors(steps2, ofRivals)).items) {
+    steps2 = put(
+      steps2,
+      id2,
+      alter(valueAt(steps2, id2, '46:5'), { after: union(valueAt(steps2, id2, '46:24').after, ofRivals) }),
+    )
+  }
+  return steps2
 }

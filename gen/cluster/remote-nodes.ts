@@ -1457,7 +1457,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
   hash: $hashes['cluster/remote-nodes.RemoteNodes'],
-  imports: 'dddf346e3aad48b6',
+  imports: 'dc1328f3a9a124c7',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

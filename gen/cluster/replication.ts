@@ -132,7 +132,7 @@ import {
   withMapping,
 } from '../cluster/messages.ts'
 import { type AmendNodes, AmendNodesShape, type RosterChanged, RosterChangedShape } from '../cluster/nodelist.ts'
-import { fencedRivals, knowsAuthority, undoesUsedChange } from '../cluster/previous-release.ts'
+import { isPreviousProtocol } from '../cluster/previous-release.ts'
 import {
   type Acknowledged,
   AcknowledgedShape,
@@ -453,7 +453,7 @@ const EpochsDropped$ = maker<EpochsDropped>('kind', 'after', 'through')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
-const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict', 'protocol')
+const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed', 'verdict', 'hasPreviousRelease')
 const HeirsChanged$ = maker<HeirsChanged>('kind', 'heirs', 'revision')
 const Claim$ = maker<Claim>('hasState', 'isWitness', 'heirs', 'tally', 'overriddenOn')
 const Claimed$ = maker<ControllerMessage>('kind', 'ring', 'claim')
@@ -487,13 +487,13 @@ export function digestOf(source: string): string {
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '112:13')
+    const h = valueAt(cluster.hosts, n, '111:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '113:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '112:5'), {
             permanent: concat(
               List.of<NameValueSet>(
                 NameValueSet$({
@@ -501,10 +501,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '114:84').permanent,
+              itemAt(cluster.cib.nodes, h, '113:84').permanent,
             ),
           }),
-          '113:5',
+          '112:5',
         ),
       }),
     })
@@ -628,11 +628,11 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 78, column: 8, text: 'recordedNames != {}' },
-  /* 1 */ { kind: 'assign', file, line: 80, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
-  /* 2 */ { kind: 'assign', file, line: 81, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
-  /* 3 */ { kind: 'assign', file, line: 82, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 4 */ { kind: 'assign', file, line: 83, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'if', file, line: 77, column: 8, text: 'recordedNames != {}' },
+  /* 1 */ { kind: 'assign', file, line: 79, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
+  /* 2 */ { kind: 'assign', file, line: 80, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
+  /* 3 */ { kind: 'assign', file, line: 81, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 4 */ { kind: 'assign', file, line: 82, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -657,7 +657,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   name: 'CibStore',
   module: 'cluster/replication',
   hash: $hashes['cluster/replication.CibStore'],
-  imports: 'f09da3904cccb883',
+  imports: '0b6e497a26dfd845',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -1010,14 +1010,14 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
     x,
     keepPairs(
       keepKeys(state.keptNames, keysOf(now.file.names)),
-      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:81:79').name === name2,
+      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:80:79').name === name2,
     ),
   )
   confirmHome(x)
   if (x.asked(
     169,
     has(state.namings, self) &&
-      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:83:28').file, ownFile(x, now)),
+      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:82:28').file, ownFile(x, now)),
   )) {
     introduce(x)
   }
@@ -1031,10 +1031,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   }
   if (!x.asked(171, state.description !== null)) return x.refuse(171) // names are taken as given
   state.presumed = x.wrote(172, keepKeys(state.presumed, roster.awake))
-  state.witnessed = x.wrote(
-    173,
-    keepKeys(state.witnessed, knowsAuthority(state.protocol) ? union(roster.active, roster.awake) : roster.active),
-  )
+  state.witnessed = x.wrote(173, keepKeys(state.witnessed, union(roster.active, roster.awake)))
   if (x.asked(174, roster.quorate && roster.started)) {
     state.established = x.wrote(175, true)
     state.witnessed = x.wrote(176, merge(state.witnessed, state.presumed))
@@ -1136,7 +1133,7 @@ function onSetExpectedVotes(x: ReplicatorWork, { expected }: SetExpectedVotes): 
       189,
       expected === tally.total ||
         expected > tally.total &&
-          expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:129:79'), tally.expected),
+          expected < Math.min(int(2 * tally.total, 'spec/cluster/replication/claims.mu:128:79'), tally.expected),
     )) return x.refuse(189)
     x.emit(Announce$({ kind: 'Announce', word: WaitOverridden$({ kind: 'WaitOverridden', ring: state.synced }) }))
   } else {}
@@ -1256,7 +1253,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
         )
         // some members have not offered their revision yet
         if (!x.asked(215, subset(state.replicas, keysOf(state.offers)))) return x.refuse(215)
-        state.protocol = x.wrote(216, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '257:21'))
+        state.protocol = x.wrote(216, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
         // a member's release is too old, as `cluster/versions` reports
         if (!x.asked(217, state.protocol >= oldestProtocol)) return x.refuse(217)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
@@ -1388,7 +1385,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   }
   const hadAuthority = mayAct(x)
   x.become(240, 'Accepting')
-  state.writable = x.wrote(241, quorate || state.ringVerdict.hasNewest && ignores(x) && knowsAuthority(state.protocol))
+  state.writable = x.wrote(241, quorate || state.ringVerdict.hasNewest && ignores(x))
   if (x.asked(242, state.writable)) {
     state.served = x.wrote(243, true)
   }
@@ -1628,8 +1625,8 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
         ? differing
         : keepPairs(
             keepKeys(differing, keysOf(state.names)),
-            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:121:67').unnamed &&
-              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:121:88').name === name2,
+            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:120:67').unnamed &&
+              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:120:88').name === name2,
           ),
     )
   } else {}
@@ -1722,7 +1719,7 @@ function admitMembers(x: ReplicatorWork): boolean {
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:187:20',
+      'spec/cluster/replication/introductions.mu:186:20',
     )
     state.outsiders = x.wrote(
       36,
@@ -1740,7 +1737,7 @@ function admitMembers(x: ReplicatorWork): boolean {
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:189:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:188:45'),
         }),
       ),
     )
@@ -1760,7 +1757,7 @@ function presumeActive(x: ReplicatorWork, given2: Configuration, strangers: Sort
   const { self, state } = x
   const kin = keepPairs(dropKeys(state.folders, strangers), (n, one) => hasCib(one))
   const isKnown = state.namings.values.some(m => m.established)
-  if (x.asked(40, !identifies(x) || !knowsAuthority(state.protocol) || size(kin) === 0 || isKnown)) {
+  if (x.asked(40, !identifies(x) || size(kin) === 0 || isKnown)) {
     return true
   }
   agreeOnNames(x, given2.cluster)
@@ -1774,7 +1771,7 @@ function presumeActive(x: ReplicatorWork, given2: Configuration, strangers: Sort
           keysOf(
             displaced(
               mappingOf(given2.cluster),
-              valueAt(state.namings, n2, 'spec/cluster/replication/introductions.mu:221:73').file.names,
+              valueAt(state.namings, n2, 'spec/cluster/replication/introductions.mu:220:73').file.names,
             ),
           ),
         ),
@@ -1909,11 +1906,11 @@ function adoptCommitState(x: ReplicatorWork): void {
   if (x.asked(63, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:128:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:129:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:123:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:124:17'),
       restored: states.items.some(one3 => one3.restored),
     })
-    for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), losersOfSplit(x)).values) {
+    for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), overruled(x)).values) {
       if (x.asked(64, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
@@ -1930,7 +1927,7 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  const mayIgnore = state.hasChosen && knowsAuthority(state.protocol) && ignores(x)
+  const mayIgnore = state.hasChosen && ignores(x)
   if (x.asked(
     65,
     state.hasChosen &&
@@ -2072,7 +2069,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:48:45'),
+      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:49:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -2089,7 +2086,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
       word: ConflictReport$({
         kind: 'KeepsAside',
         revisions: new List<Revision>(
-          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:56:53')),
+          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:57:53')),
         ),
       }),
     }))
@@ -2108,7 +2105,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, sender: NodeId | null):
     cluster,
     changed,
     verdict: state.ringVerdict,
-    protocol: state.protocol,
+    hasPreviousRelease: isPreviousProtocol(state.protocol),
   }))
 }
 
@@ -2187,7 +2184,7 @@ function judgeRing(x: ReplicatorWork, nodes: SortedSet<NodeId>, strangers: Sorte
     nodes,
     ignoresQuorum: ignores(x),
     isFounding: same(strangers, state.replicas),
-    claims: knowsAuthority(state.protocol) ? state.claims : emptyMap<NodeId, Claim>(),
+    claims: state.claims,
   })
   state.ringVerdict = x.wrote(101, verdictOn(partition))
   state.overriddenOn = x.wrote(
@@ -2270,7 +2267,7 @@ function resumeRequests(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(123, !hasRivals(x))) return // nothing changes until they are down
   for (const id2 of setOf<number>(pairs(state.pending).filter(([id, p]) => p.held).map(([id, p]) => id)).items) {
-    state.pending = x.wrote(124, put(state.pending, id2, alter(valueAt(state.pending, id2, '316:7'), { held: false })))
+    state.pending = x.wrote(124, put(state.pending, id2, alter(valueAt(state.pending, id2, '315:7'), { held: false })))
     submit(x, id2)
   }
   if (!x.asked(125, state.writable)) return // nothing changes without quorum
@@ -2291,7 +2288,7 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '349:52').order, base: 0 }),
+    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '348:52').order, base: 0 }),
   }))
 }
 
@@ -2300,7 +2297,7 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   const { self, state } = x
   if (x.asked(127, order.kind === 'Revise' && hasRivals(x))) {
     if (x.asked(128, from2 === self && has(keysOf(state.pending), id))) {
-      state.pending = x.wrote(129, put(state.pending, id, alter(valueAt(state.pending, id, '356:49'), { held: true })))
+      state.pending = x.wrote(129, put(state.pending, id, alter(valueAt(state.pending, id, '355:49'), { held: true })))
     }
     return
   }
@@ -2338,23 +2335,23 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: Node
   if (!x.asked(135, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     136,
-    put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '369:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
     137,
-    put(state.pending, id, alter(valueAt(state.pending, id, '371:5'), { needsDisks: mustBeStored(x, order) })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '370:5'), { needsDisks: mustBeStored(x, order) })),
   )
   if (x.asked(138, order.kind === 'Revise')) {
     state.pending = x.wrote(
       139,
-      put(state.pending, id, alter(valueAt(state.pending, id, '372:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '371:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     140,
-    put(state.pending, id, alter(valueAt(state.pending, id, '373:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '372:5'), { refused: !accepted })),
   )
-  if (x.asked(141, !accepted && !valueAt(state.pending, id, '376:29').repeated)) {
+  if (x.asked(141, !accepted && !valueAt(state.pending, id, '375:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -2389,9 +2386,9 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '404:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '403:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
-      edits: withEditLogged(before2.edits, origin, edit, next(x).epoch, knowsAuthority(state.protocol)),
+      edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
   )
   return true
@@ -2415,14 +2412,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(149, valueAt(state.pending, id, '426:10').waiting !== null)) return
+  if (!x.asked(149, valueAt(state.pending, id, '425:10').waiting !== null)) return
   state.pending = x.wrote(
     150,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '427:5'), {
-        waiting: without(valueAt(state.pending, id, '427:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '426:5'), {
+        waiting: without(valueAt(state.pending, id, '426:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2431,7 +2428,7 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '431:15')
+  const one = valueAt(state.pending, id, '430:15')
   if (x.asked(
     151,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
@@ -2443,19 +2440,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '439:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '438:32').refused
   if (x.asked(152, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '441:11').revision
+  const made = valueAt(state.pending, id, '440:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(153, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '444:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '444:61').storedBy)
+          unstored: valueAt(state.pending, id, '443:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '443:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2563,11 +2560,11 @@ function identifies({ state }: ReplicatorReading): boolean {
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:198:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:197:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:198:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:198:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:197:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:197:101'),
       ))
 }
 
@@ -2577,13 +2574,13 @@ function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
  */
 function strangersTo(x: ReplicatorReading, sender: NodeId, given2: Configuration): SortedSet<NodeId> {
   const { state } = x
-  if (itemAt(given2.lineage, 0, 'spec/cluster/replication/introductions.mu:203:8').ring.seq === 0) {
+  if (itemAt(given2.lineage, 0, 'spec/cluster/replication/introductions.mu:202:8').ring.seq === 0) {
     return state.replicas
   }
   if (!identifies(x)) {
     return emptySet<NodeId>()
   }
-  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:205:18').cluster
+  const origin = valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:204:18').cluster
   return union(
     state.outsiders,
     setOf<NodeId>(
@@ -2663,13 +2660,8 @@ function ownCommitState(x: ReplicatorReading): CommitState {
  */
 function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holder: NodeId): boolean {
   return other.restored &&
-    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:101:33').revision) &&
-    (!has(state.inUse, holder) ||
-      undoesUsedChange(
-        state.protocol,
-        other,
-        valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:102:69'),
-      ))
+    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:99:46').revision) &&
+    !has(state.inUse, holder)
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2677,19 +2669,10 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
   const states = dropKeys(dropKeys(state.commitOffers, state.outsiders), overruled(x))
   const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
-  const passed = knowsAuthority(state.protocol) ? passedOver(open, states) : emptySet<NodeId>()
+  const passed = passedOver(open, states)
   const current = dropKeys(upToDate(states), passed)
   const doubtful = only(keysOf(open), n2 => current.values.some(other2 => mayHaveReplaced(x, other2, n2)))
   return union(union(passed, doubtful), usedBefore(open, dropKeys(current, doubtful)))
-}
-
-/** spec/cluster/replication/commits.mu */
-function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
-  const { state } = x
-  return union(
-    overruled(x),
-    fencedRivals(state.protocol, dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x))),
-  )
 }
 
 /**
@@ -2699,8 +2682,8 @@ function losersOfSplit(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:117:21'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:118:45'))
+    !older(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:112:21'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:113:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2736,7 +2719,7 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
     pairs(state.offers).every(
       ([n, offer]) => same(
         offer.revision,
-        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:13:56').revision,
+        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:14:56').revision,
       ) &&
         get(state.digests, n) === get(state.digests, self)
     )
@@ -2748,10 +2731,10 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
  */
 function newest(x: ReplicatorReading): NodeId {
   const { state } = x
-  const excluded = union(union(state.outsiders, withAbandonedChanges(x)), losersOfSplit(x))
-  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:19:16')
+  const excluded = union(union(state.outsiders, withAbandonedChanges(x)), overruled(x))
+  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:20:16')
   for (const [n, offer] of pairs(dropKeys(state.offers, excluded))) {
-    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:21:19')
+    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:22:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -2803,16 +2786,16 @@ function overruled({ state }: ReplicatorReading): SortedSet<NodeId> {
       ([n, one]) => [n, one.revision.ring.seq] as const
     ),
   )
-  const winners = knowsAuthority(state.protocol) ? prevailing(state.claims, madeOn) : emptySet<NodeId>()
+  const winners = prevailing(state.claims, madeOn)
   return size(winners) === 0 ? emptySet<NodeId>() : without(state.replicas, winners)
 }
 
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '185:39')
+  return itemAt(state.loaded, 0, '184:39')
 }
 
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '186:29').lineage, 0, '186:29')
+  return itemAt(itemAt(state.loaded, 0, '185:29').lineage, 0, '185:29')
 }
 
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
@@ -2826,7 +2809,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '452:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '451:55') })
 }
 
 /**
@@ -2862,156 +2845,156 @@ const sitesOfReplicator: readonly Site[] = [
   /* 4 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 126, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
   /* 5 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 128, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
   /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 130, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
-  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 98, column: 10, text: 'description is Some(own) and established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 98, column: 39, text: 'established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
-  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 100, column: 10, text: 'witnessed == {} or not keys(witnessed) meets keys(displaced(mappingOf(configuration().cluster), ownFile(own).names))', reason: 'such a machine has yet to be fenced' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 11 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 13 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 112, column: 5, text: 'keptNames := now', field: 'keptNames' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 117, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 5, text: 'names := {}', field: 'names' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 5, text: 'presumed := {}', field: 'presumed' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 153, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 23 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 156, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 165, column: 8, text: 'member not in folders' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 28 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 171, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'not identifies()' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 178, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 184, column: 10, text: 'self in rejected' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 185, column: 10, text: 'rejected != {}' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 186, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 189, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 190, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 8, text: 'wantsCib' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 214, column: 8, text: 'not identifies() or not knowsAuthority(protocol) or kin == {} or isKnown' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 217, column: 5, text: 'presumed := displaced(mappingOf(given.cluster), names) - keys(kin)', field: 'presumed' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 220, column: 10, text: 'one.fit == AtHome' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 221, column: 9, text: 'presumed := presumed - keys(displaced(mappingOf(given.cluster), namings[n].file.names))', field: 'presumed' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 225, column: 8, text: 'self in presumed' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 226, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 273, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 274, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 275, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 290, column: 8, text: 'now != given' },
-  /* 50 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 310, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 71, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 79, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 80, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 81, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 82, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 83, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 84, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 85, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 86, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 90, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 122, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 125, column: 8, text: 'holders == []' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 143, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
-  /* 66 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 154, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 155, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 8, text: 'replicas == { self }' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 172, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 173, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 175, column: 15, text: 'order is Revise(_)' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 177, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 183, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 191, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 195, column: 10, text: 'not older(stored, one.revision)' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 197, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 10, text: 'description is Some(own) and established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 39, text: 'established and home != Some(own.home)', reason: 'the cluster is starting, or its home is recorded' },
+  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 99, column: 10, text: 'witnessed == {} or not keys(witnessed) meets keys(displaced(mappingOf(configuration().cluster), ownFile(own).names))', reason: 'such a machine has yet to be fenced' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 13 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 110, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 116, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 5, text: 'names := {}', field: 'names' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 5, text: 'presumed := {}', field: 'presumed' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 23 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 163, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 8, text: 'member not in folders' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 165, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 166, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 28 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'mayAct() and identifies()', reason: 'the CIB cannot change now' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 8, text: 'not identifies()' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 183, column: 10, text: 'self in rejected' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 184, column: 10, text: 'rejected != {}' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 185, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 187, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 189, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 191, column: 8, text: 'wantsCib' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 213, column: 8, text: 'not identifies() or kin == {} or isKnown' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 216, column: 5, text: 'presumed := displaced(mappingOf(given.cluster), names) - keys(kin)', field: 'presumed' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 219, column: 10, text: 'one.fit == AtHome' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 220, column: 9, text: 'presumed := presumed - keys(displaced(mappingOf(given.cluster), namings[n].file.names))', field: 'presumed' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 224, column: 8, text: 'self in presumed' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 225, column: 5, text: 'witnessed := witnessed - keys(presumed)', field: 'witnessed' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 272, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 273, column: 5, text: 'names := withAllKept(agreedNames(witnessed + presumed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 274, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 289, column: 8, text: 'now != given' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 309, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 70, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 78, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 79, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 80, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 81, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 82, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 83, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 84, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 85, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 89, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 117, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'holders == []' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 128, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 138, column: 8, text: 'hasChosen and authorityOf(hasQuorum, mayIgnore, ringVerdict, ringVerdict.absentHeirs) == MayAct' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 149, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 150, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 152, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 156, column: 8, text: 'replicas == { self }' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 167, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 168, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 170, column: 15, text: 'order is Revise(_)' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 172, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 178, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 186, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 186, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 190, column: 10, text: 'not older(stored, one.revision)' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 192, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
   /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 81 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
   /* 82 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 83 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 36, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 40, column: 8, text: 'shared < revision().epoch' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 8, text: 'foreign' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 15, text: 'given != before' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 10, text: 'conflict' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 53, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 55, column: 8, text: 'discarded != []' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 58, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 61, column: 8, text: 'not ringVerdict.hasNewest' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 65, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 93 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 49, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 50, column: 5, text: 'heirs := now', field: 'heirs' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 55, column: 5, text: 'isWitness := false', field: 'isWitness' },
-  /* 97 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
-  /* 98 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 60, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 77, column: 8, text: 'self in strangers' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 81, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 92, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 94, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 95, column: 7, text: 'lacksState := false', field: 'lacksState' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 97, column: 15, text: 'heirs != {}' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 106, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'writable and staying != {}' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 109, column: 8, text: 'authority() != before' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 111, column: 15, text: 'hasShrunk' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'mayAct() != hadIt' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'writable' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 19, text: 'lacksState := false', field: 'lacksState' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 119, column: 8, text: 'mayAct() and not isLeaving' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 119, column: 37, text: 'isWitness := true', field: 'isWitness' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 121, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 121, column: 70, text: 'isWitness := false', field: 'isWitness' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'lacksState := false', field: 'lacksState' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 135, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 137, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 138, column: 8, text: 'from == self' },
-  /* 121 */ { kind: 'assign', file, line: 211, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 122 */ { kind: 'if', file, line: 213, column: 8, text: 'phase == Accepting' },
-  /* 123 */ { kind: 'when', file, line: 314, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
-  /* 124 */ { kind: 'assign', file, line: 316, column: 7, text: 'pending[id].held := false', field: 'pending' },
-  /* 125 */ { kind: 'when', file, line: 319, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
-  /* 126 */ { kind: 'if', file, line: 321, column: 8, text: 'revision().ring.seq == 0' },
-  /* 127 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_) and hasRivals()' },
-  /* 128 */ { kind: 'if', file, line: 356, column: 10, text: 'from == self and id in keys(pending)' },
-  /* 129 */ { kind: 'assign', file, line: 356, column: 49, text: 'pending[id].held := true', field: 'pending' },
-  /* 130 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
-  /* 131 */ { kind: 'where', file, line: 364, column: 38, text: 'not granted' },
-  /* 132 */ { kind: 'if', file, line: 365, column: 15, text: 'allowed' },
-  /* 133 */ { kind: 'if', file, line: 367, column: 8, text: 'order is Revise(_)' },
-  /* 134 */ { kind: 'if', file, line: 368, column: 8, text: 'allowed' },
-  /* 135 */ { kind: 'when', file, line: 369, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 136 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 137 */ { kind: 'assign', file, line: 371, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
-  /* 138 */ { kind: 'if', file, line: 372, column: 8, text: 'order is Revise(_)' },
-  /* 139 */ { kind: 'assign', file, line: 372, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 140 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 141 */ { kind: 'if', file, line: 376, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 142 */ { kind: 'if', file, line: 380, column: 8, text: 'not allowed' },
-  /* 143 */ { kind: 'if', file, line: 386, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 144 */ { kind: 'if', file, line: 391, column: 8, text: 'results == []' },
-  /* 145 */ { kind: 'if', file, line: 395, column: 8, text: 'edit.content == Unchanged' },
-  /* 146 */ { kind: 'if', file, line: 398, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 147 */ { kind: 'if', file, line: 401, column: 8, text: 'edit.resolves' },
-  /* 148 */ { kind: 'when', file, line: 418, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 149 */ { kind: 'when', file, line: 426, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 150 */ { kind: 'assign', file, line: 427, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 151 */ { kind: 'if', file, line: 432, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 152 */ { kind: 'if', file, line: 440, column: 8, text: 'decided and not done' },
-  /* 153 */ { kind: 'where', file, line: 442, column: 24, text: 'done and made.epoch > 0' },
-  /* 154 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 155 */ { kind: 'assign', file, line: 463, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 156 */ { kind: 'assign', file, line: 464, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/replication/adoption.mu', line: 37, column: 10, text: 'mayStay', reason: 'a member has to leave first' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 41, column: 8, text: 'shared < revision().epoch' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 42, column: 8, text: 'foreign' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 45, column: 15, text: 'given != before' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 48, column: 10, text: 'conflict' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 54, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 56, column: 8, text: 'discarded != []' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 59, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 62, column: 8, text: 'not ringVerdict.hasNewest' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 66, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 48, column: 10, text: 'now != heirs', reason: 'the value is unchanged' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 49, column: 5, text: 'heirs := now', field: 'heirs' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 53, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 54, column: 5, text: 'isWitness := false', field: 'isWitness' },
+  /* 97 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 10, text: 'ringVotes is Some(tally) and (not isWitness or areDispensable(replicas) or overriddenOn != None)', reason: 'it would change no verdict' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 59, column: 40, text: 'not isWitness or areDispensable(replicas) or overriddenOn != None', reason: 'it would change no verdict' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 76, column: 8, text: 'self in strangers' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 80, column: 9, text: 'claims[n] := Claim(hasState: false, isWitness: false, heirs: {}, tally: theirs)', field: 'claims' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 90, column: 5, text: 'ringVerdict := verdictOn(partition)', field: 'ringVerdict' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 91, column: 5, text: 'overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])', field: 'overriddenOn' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 93, column: 8, text: 'ringVerdict.hasNewest and (hasQuorum or ignores())' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 94, column: 7, text: 'lacksState := false', field: 'lacksState' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 96, column: 15, text: 'heirs != {}' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 105, column: 5, text: 'ringVerdict.absentHeirs := ringVerdict.absentHeirs & awake', field: 'ringVerdict' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 107, column: 8, text: 'writable and staying != {}' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 108, column: 8, text: 'authority() != before' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 110, column: 15, text: 'hasShrunk' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 116, column: 8, text: 'mayAct() != hadIt' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 117, column: 8, text: 'writable' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 117, column: 19, text: 'lacksState := false', field: 'lacksState' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 118, column: 8, text: 'mayAct() and not isLeaving' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 118, column: 37, text: 'isWitness := true', field: 'isWitness' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 120, column: 8, text: 'not writable and usesUnfencing(configuration().cluster.cib)' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 120, column: 70, text: 'isWitness := false', field: 'isWitness' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 133, column: 5, text: 'lacksState := false', field: 'lacksState' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 134, column: 5, text: 'overriddenOn := Some(synced.seq)', field: 'overriddenOn' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/replication/claims.mu', line: 136, column: 5, text: 'ringVerdict.absentHeirs := {}', field: 'ringVerdict' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 137, column: 8, text: 'from == self' },
+  /* 121 */ { kind: 'assign', file, line: 210, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 122 */ { kind: 'if', file, line: 212, column: 8, text: 'phase == Accepting' },
+  /* 123 */ { kind: 'when', file, line: 313, column: 10, text: 'not hasRivals()', reason: 'nothing changes until they are down' },
+  /* 124 */ { kind: 'assign', file, line: 315, column: 7, text: 'pending[id].held := false', field: 'pending' },
+  /* 125 */ { kind: 'when', file, line: 318, column: 10, text: 'writable', reason: 'nothing changes without quorum' },
+  /* 126 */ { kind: 'if', file, line: 320, column: 8, text: 'revision().ring.seq == 0' },
+  /* 127 */ { kind: 'if', file, line: 354, column: 8, text: 'order is Revise(_) and hasRivals()' },
+  /* 128 */ { kind: 'if', file, line: 355, column: 10, text: 'from == self and id in keys(pending)' },
+  /* 129 */ { kind: 'assign', file, line: 355, column: 49, text: 'pending[id].held := true', field: 'pending' },
+  /* 130 */ { kind: 'where', file, line: 361, column: 26, text: 'allowed' },
+  /* 131 */ { kind: 'where', file, line: 363, column: 38, text: 'not granted' },
+  /* 132 */ { kind: 'if', file, line: 364, column: 15, text: 'allowed' },
+  /* 133 */ { kind: 'if', file, line: 366, column: 8, text: 'order is Revise(_)' },
+  /* 134 */ { kind: 'if', file, line: 367, column: 8, text: 'allowed' },
+  /* 135 */ { kind: 'when', file, line: 368, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 136 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 137 */ { kind: 'assign', file, line: 370, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 138 */ { kind: 'if', file, line: 371, column: 8, text: 'order is Revise(_)' },
+  /* 139 */ { kind: 'assign', file, line: 371, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 140 */ { kind: 'assign', file, line: 372, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 141 */ { kind: 'if', file, line: 375, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 142 */ { kind: 'if', file, line: 379, column: 8, text: 'not allowed' },
+  /* 143 */ { kind: 'if', file, line: 385, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 144 */ { kind: 'if', file, line: 390, column: 8, text: 'results == []' },
+  /* 145 */ { kind: 'if', file, line: 394, column: 8, text: 'edit.content == Unchanged' },
+  /* 146 */ { kind: 'if', file, line: 397, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 147 */ { kind: 'if', file, line: 400, column: 8, text: 'edit.resolves' },
+  /* 148 */ { kind: 'when', file, line: 417, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 149 */ { kind: 'when', file, line: 425, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 150 */ { kind: 'assign', file, line: 426, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 151 */ { kind: 'if', file, line: 431, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 152 */ { kind: 'if', file, line: 439, column: 8, text: 'decided and not done' },
+  /* 153 */ { kind: 'where', file, line: 441, column: 24, text: 'done and made.epoch > 0' },
+  /* 154 */ { kind: 'assign', file, line: 447, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 155 */ { kind: 'assign', file, line: 462, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 156 */ { kind: 'assign', file, line: 463, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 157 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
   /* 158 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
   /* 159 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 77, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
@@ -3019,96 +3002,96 @@ const sitesOfReplicator: readonly Site[] = [
   /* 161 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 79, column: 8, text: 'replicas != {}' },
   /* 162 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'not full and phase == Accepting' },
   /* 163 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 113, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 8, text: 'phase == Accepting' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 5, text: 'witnessed := witnessed & (if knowsAuthority(protocol) then roster.active + roster.awake else roster.active)', field: 'witnessed' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 8, text: 'roster.quorate and roster.started' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'established := true', field: 'established' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 238, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 65, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 76, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 79, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 82, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 8, text: 'phase == Accepting' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'presumed := presumed & roster.awake', field: 'presumed' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 88, column: 5, text: 'witnessed := witnessed & (roster.active + roster.awake)', field: 'witnessed' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 89, column: 8, text: 'roster.quorate and roster.started' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 7, text: 'established := true', field: 'established' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 7, text: 'witnessed := witnessed + presumed', field: 'witnessed' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 237, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 64, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
   /* 180 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
   /* 181 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
   /* 182 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
   /* 183 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
   /* 184 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
   /* 185 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 46, column: 8, text: 'not lacksState and not older(revision(), least)' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 188 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 127, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
-  /* 189 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 129, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
-  /* 190 */ { kind: 'when', file, line: 189, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 191 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 192 */ { kind: 'assign', file, line: 191, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 193 */ { kind: 'when', file, line: 195, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 194 */ { kind: 'assign', file, line: 196, column: 5, text: 'lacksState := true', field: 'lacksState' },
-  /* 195 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 196 */ { kind: 'assign', file, line: 218, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 197 */ { kind: 'assign', file, line: 220, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 198 */ { kind: 'assign', file, line: 221, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 199 */ { kind: 'assign', file, line: 222, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 200 */ { kind: 'assign', file, line: 223, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 201 */ { kind: 'assign', file, line: 224, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 202 */ { kind: 'assign', file, line: 225, column: 5, text: 'claims := {}', field: 'claims' },
-  /* 203 */ { kind: 'assign', file, line: 226, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
-  /* 204 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 205 */ { kind: 'assign', file, line: 228, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 206 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
-  /* 207 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
-  /* 208 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 209 */ { kind: 'if', file, line: 241, column: 8, text: 'diskCondition != Healthy' },
-  /* 210 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
-  /* 211 */ { kind: 'where', file, line: 253, column: 37, text: 'ring == synced' },
-  /* 212 */ { kind: 'assign', file, line: 253, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 213 */ { kind: 'where', file, line: 254, column: 59, text: 'ring == synced' },
-  /* 214 */ { kind: 'assign', file, line: 255, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 215 */ { kind: 'when', file, line: 256, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 216 */ { kind: 'assign', file, line: 257, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 217 */ { kind: 'when', file, line: 258, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 218 */ { kind: 'if', file, line: 261, column: 12, text: 'admitted and allHaveIt()' },
-  /* 219 */ { kind: 'if', file, line: 263, column: 19, text: 'admitted and self == newest()' },
-  /* 220 */ { kind: 'assign', file, line: 266, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 221 */ { kind: 'where', file, line: 268, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 222 */ { kind: 'where', file, line: 274, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 223 */ { kind: 'where', file, line: 278, column: 38, text: 'ring == synced and wantsCib' },
-  /* 224 */ { kind: 'assign', file, line: 279, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 225 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
-  /* 226 */ { kind: 'assign', file, line: 283, column: 52, text: 'claims[from] := claim', field: 'claims' },
-  /* 227 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced' },
-  /* 228 */ { kind: 'where', file, line: 285, column: 39, text: 'ring == synced' },
-  /* 229 */ { kind: 'assign', file, line: 285, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 230 */ { kind: 'where', file, line: 286, column: 36, text: 'ring == synced' },
-  /* 231 */ { kind: 'assign', file, line: 286, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 232 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 233 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 234 */ { kind: 'where', file, line: 289, column: 44, text: 'phase == Accepting' },
-  /* 235 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 236 */ { kind: 'where', file, line: 291, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 237 */ { kind: 'where', file, line: 292, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 238 */ { kind: 'where', file, line: 293, column: 40, text: 'ring == synced' },
-  /* 239 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
-  /* 240 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 241 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores() and knowsAuthority(protocol)', field: 'writable' },
-  /* 242 */ { kind: 'if', file, line: 308, column: 8, text: 'writable' },
-  /* 243 */ { kind: 'assign', file, line: 308, column: 19, text: 'served := true', field: 'served' },
-  /* 244 */ { kind: 'when', file, line: 334, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 245 */ { kind: 'if', file, line: 335, column: 8, text: 'order == RequestShutdown' },
-  /* 246 */ { kind: 'assign', file, line: 336, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
-  /* 247 */ { kind: 'assign', file, line: 337, column: 7, text: 'isWitness := false', field: 'isWitness' },
-  /* 248 */ { kind: 'if', file, line: 338, column: 10, text: 'wantsCib' },
-  /* 249 */ { kind: 'if', file, line: 340, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 250 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
-  /* 251 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Accepting' },
-  /* 252 */ { kind: 'if', file, line: 346, column: 50, text: 'isPerishable(order)' },
-  /* 253 */ { kind: 'assign', file, line: 351, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/replication/claims.mu', line: 45, column: 8, text: 'not lacksState and not older(revision(), least)' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 126, column: 10, text: 'ringVotes is Some(tally) and hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 188 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 126, column: 39, text: 'hasChosen and (not ringVerdict.hasNewest or ringVerdict.isContested)', reason: 'the ring waits for no absent node' },
+  /* 189 */ { kind: 'when', file: 'spec/cluster/replication/claims.mu', line: 128, column: 10, text: 'expected == tally.total or expected > tally.total and expected < min(2 * tally.total, tally.expected)', reason: 'the operator still expects other nodes' },
+  /* 190 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 191 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 192 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 193 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 194 */ { kind: 'assign', file, line: 195, column: 5, text: 'lacksState := true', field: 'lacksState' },
+  /* 195 */ { kind: 'assign', file, line: 196, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 196 */ { kind: 'assign', file, line: 217, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 197 */ { kind: 'assign', file, line: 219, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 198 */ { kind: 'assign', file, line: 220, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 199 */ { kind: 'assign', file, line: 221, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 200 */ { kind: 'assign', file, line: 222, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 201 */ { kind: 'assign', file, line: 223, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 202 */ { kind: 'assign', file, line: 224, column: 5, text: 'claims := {}', field: 'claims' },
+  /* 203 */ { kind: 'assign', file, line: 225, column: 5, text: 'ringVerdict := unchallenged', field: 'ringVerdict' },
+  /* 204 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 205 */ { kind: 'assign', file, line: 227, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 206 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
+  /* 207 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), held: false, storedBy: {}, unable: {} }', field: 'pending' },
+  /* 208 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 209 */ { kind: 'if', file, line: 240, column: 8, text: 'diskCondition != Healthy' },
+  /* 210 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
+  /* 211 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
+  /* 212 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 213 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
+  /* 214 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 215 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 216 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 217 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 218 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
+  /* 219 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
+  /* 220 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 221 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 222 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 223 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
+  /* 224 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 225 */ { kind: 'where', file, line: 282, column: 34, text: 'ring == synced' },
+  /* 226 */ { kind: 'assign', file, line: 282, column: 52, text: 'claims[from] := claim', field: 'claims' },
+  /* 227 */ { kind: 'where', file, line: 283, column: 34, text: 'ring == synced' },
+  /* 228 */ { kind: 'where', file, line: 284, column: 39, text: 'ring == synced' },
+  /* 229 */ { kind: 'assign', file, line: 284, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 230 */ { kind: 'where', file, line: 285, column: 36, text: 'ring == synced' },
+  /* 231 */ { kind: 'assign', file, line: 285, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 232 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 233 */ { kind: 'assign', file, line: 287, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 234 */ { kind: 'where', file, line: 288, column: 44, text: 'phase == Accepting' },
+  /* 235 */ { kind: 'where', file, line: 289, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 236 */ { kind: 'where', file, line: 290, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 237 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 238 */ { kind: 'where', file, line: 292, column: 40, text: 'ring == synced' },
+  /* 239 */ { kind: 'if', file, line: 301, column: 8, text: 'phase == Syncing' },
+  /* 240 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 241 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate or ringVerdict.hasNewest and ignores()', field: 'writable' },
+  /* 242 */ { kind: 'if', file, line: 307, column: 8, text: 'writable' },
+  /* 243 */ { kind: 'assign', file, line: 307, column: 19, text: 'served := true', field: 'served' },
+  /* 244 */ { kind: 'when', file, line: 333, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 245 */ { kind: 'if', file, line: 334, column: 8, text: 'order == RequestShutdown' },
+  /* 246 */ { kind: 'assign', file, line: 335, column: 7, text: 'isLeaving := true', field: 'isLeaving' },
+  /* 247 */ { kind: 'assign', file, line: 336, column: 7, text: 'isWitness := false', field: 'isWitness' },
+  /* 248 */ { kind: 'if', file, line: 337, column: 10, text: 'wantsCib' },
+  /* 249 */ { kind: 'if', file, line: 339, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 250 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 251 */ { kind: 'if', file, line: 345, column: 8, text: 'phase == Accepting' },
+  /* 252 */ { kind: 'if', file, line: 345, column: 50, text: 'isPerishable(order)' },
+  /* 253 */ { kind: 'assign', file, line: 350, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -3228,7 +3211,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   name: 'Replicator',
   module: 'cluster/replication',
   hash: $hashes['cluster/replication.Replicator'],
-  imports: '8f043dcb723d7960',
+  imports: '8ab76223caf96d99',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -306,7 +306,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   name: 'ControllerWords',
   module: 'cluster/stacks',
   hash: $hashes['cluster/stacks.ControllerWords'],
-  imports: '83bd8b101fb989b0',
+  imports: 'a078c361bef87589',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -377,7 +377,7 @@ export function isIdle(work: SchedulerState, steps: SortedMap<number, Step>, t: 
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
  *
  * A migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a promoted
- * role. No model needs these waits for stops, but they are part of the plans of protocol 11, which members compare.
+ * role. No model needs these waits for stops, but members compare their plans, so removing them changes the protocol.
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2

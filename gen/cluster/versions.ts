@@ -4,7 +4,6 @@ import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import { emptyMap, emptySet, has, put } from '../../src/core/ops.ts'
-import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -16,11 +15,11 @@ import {
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
+import { type Rec, type SortedMap, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Announced, AnnouncedShape } from '../cluster/messages.ts'
 import { $hashes } from '../hashes.ts'
-import { type Deliver, DeliverShape, type Regular, RegularShape } from '../totem/types.ts'
+import { type Regular, RegularShape } from '../totem/types.ts'
 
 /**
  * Detects members whose controller cannot work with this one.
@@ -36,9 +35,8 @@ import { type Deliver, DeliverShape, type Regular, RegularShape } from '../totem
  */
 
 const file = 'spec/cluster/versions.mu'
-const { valueAt } = partialOps(file)
 
-/** A member's protocol is at most `version`, which is too old. */
+/** A member's protocol is `version`, which is too old. */
 export type Incompatible = Rec & { readonly kind: 'Incompatible'; readonly node: NodeId; readonly version: number }
 
 export const IncompatibleShape: RecordShape = {
@@ -51,17 +49,10 @@ export const IncompatibleShape: RecordShape = {
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /** Increment this whenever the messages or the decisions derived from them change. */
-export const protocolVersion: number = 12
+export const protocolVersion: number = 13
 
 /** The version of the previous release. */
-export const oldestProtocol: number = 11
-
-/**
- * Versions 1 to 3 send no `RevisionOffer` that this one receives, because they have process groups of their own.
- */
-export const earlyGroups: SortedMap<string, number> = mapOf<string, number>(
-  [['muster-resources', 2], ['muster-resources-3', 3]],
-)
+export const oldestProtocol: number = 12
 
 export interface VersionsConfig {}
 
@@ -96,39 +87,25 @@ function react(name: string): Reaction<VersionsWork> {
   return match<string, Reaction<VersionsWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => x => onRegular(x))
-    .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .otherwise(() => ignoring('not handled here'))
 }
 
 function onRegular(x: VersionsWork): void {
   const { state } = x
-  state.foreign = x.wrote(2, emptyMap<NodeId, number>())
-}
-
-function onDeliver(x: VersionsWork, { payload, from: from2 }: Deliver): void {
-  if (!x.asked(3, payload.kind === 'GroupMcast')) return x.refuse(3) // the message shows no older version
-  if (payload.kind === 'GroupMcast') {
-    const { group } = payload
-    if (!x.asked(4, has(earlyGroups, group))) return x.refuse(4) // the message shows no older version
-    note(x, from2, valueAt(earlyGroups, group, '34:16'))
-  } else {}
+  state.foreign = x.wrote(0, emptyMap<NodeId, number>())
 }
 
 function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
-  if (!x.asked(5, msg.kind === 'Offers')) return x.refuse(5) // the message shows no older version
+  const { state } = x
+  if (!x.asked(1, msg.kind === 'Offers')) return x.refuse(1) // the message shows no older version
   if (msg.kind === 'Offers') {
     const { protocol: version } = msg
-    if (!x.asked(6, version < oldestProtocol)) return x.refuse(6) // the message shows no older version
-    note(x, from2, version)
+    if (!x.asked(2, version < oldestProtocol)) return x.refuse(2) // the message shows no older version
+    if (!x.asked(3, !has(state.foreign, from2))) return x.refuse(3) // once on each ring
+    state.foreign = x.wrote(4, put(state.foreign, from2, version))
+    x.emit(Incompatible$({ kind: 'Incompatible', node: from2, version }))
   } else {}
-}
-
-function note(x: VersionsWork, node: NodeId, version: number): void {
-  const { state } = x
-  if (!x.asked(0, !has(state.foreign, node))) return // once on each ring
-  state.foreign = x.wrote(1, put(state.foreign, node, version))
-  x.emit(Incompatible$({ kind: 'Incompatible', node, version }))
 }
 
 const settings: Settings<VersionsConfig> = {
@@ -138,13 +115,11 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 41, column: 10, text: 'node not in foreign', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 42, column: 5, text: 'foreign[node] := version', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 31, column: 16, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'payload is GroupMcast(group, _, _, _) and group in earlyGroups', reason: 'the message shows no older version' },
-  /* 4 */ { kind: 'when', file, line: 33, column: 52, text: 'group in earlyGroups', reason: 'the message shows no older version' },
-  /* 5 */ { kind: 'when', file, line: 37, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 6 */ { kind: 'when', file, line: 37, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'assign', file, line: 28, column: 16, text: 'foreign := {}', field: 'foreign' },
+  /* 1 */ { kind: 'when', file, line: 30, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 2 */ { kind: 'when', file, line: 30, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 3 */ { kind: 'when', file, line: 31, column: 10, text: 'from not in foreign', reason: 'once on each ring' },
+  /* 4 */ { kind: 'assign', file, line: 32, column: 5, text: 'foreign[from] := version', field: 'foreign' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -157,7 +132,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
 }
 
 export const Versions: Machine<VersionsConfig, VersionsState, {
-  hears: Regular | Deliver | Announced,
+  hears: Regular | Announced,
   emits: Incompatible,
   messages: never,
 }> = {
@@ -171,7 +146,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, DeliverShape, AnnouncedShape],
+  hears: [RegularShape, AnnouncedShape],
   sends: [],
   emits: [IncompatibleShape],
   sites,

@@ -70,8 +70,7 @@ export type SatelliteTable = Rec & {
  *
  * - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
  * - `lastEventAt`: the sequence number of the latest event that it logged or missed.
- * - `openSessions`: the satellites with which it has an open session, and its own id. Without that id in every report, a parent of 0.7.0
- * does not let drained parents adopt, and so decides differently.
+ * - `openSessions`: the satellites with which it has an open session.
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
  * - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
  */
@@ -392,7 +391,7 @@ export const emptyTable: SatelliteTable = SatelliteTable$({
 
 /** A report's `at` without the ring offset, which one side of a partition may have raised on its own. */
 export function withoutOffset(summary: SyncReport): SequenceNumber {
-  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '61:55') }) })
+  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '60:55') }) })
 }
 
 /** The entry of a satellite that has never been adopted. */
@@ -428,9 +427,9 @@ export function parentOf(owner: Ownership): NodeId | null {
  * the tied parents have diverged.
  */
 export function mostRecentParent(reports: SortedMap<NodeId, SyncReport>): NodeId {
-  let best: NodeId = min(keysOf(reports), '130:14')
+  let best: NodeId = min(keysOf(reports), '129:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '132:16')
+    const ours = valueAt(reports, best, '131:16')
     if (precedes(withoutOffset(ours), withoutOffset(theirs)) ||
       same(ours.at, theirs.at) && precedes(ours.heard, theirs.heard)) {
       best = n
@@ -443,8 +442,8 @@ export function mostRecentParent(reports: SortedMap<NodeId, SyncReport>): NodeId
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '149:20'), '149:14').items.map(
-      i => toSet(take(drop(all, int(i * satellitesPerMessage, '148:26')), satellitesPerMessage))
+    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '148:20'), '148:14').items.map(
+      i => toSet(take(drop(all, int(i * satellitesPerMessage, '147:26')), satellitesPerMessage))
     ),
   )
 }

@@ -1632,7 +1632,7 @@ function sendReport(x: ParentWork): void {
     at: state.at,
     intact: state.intact,
     heard: state.came,
-    keeps: union(state.open, setOf<NodeId>([self])),
+    keeps: state.open,
     capacity: most,
     parents: keysOf(config.parents),
     lead: state.lead,

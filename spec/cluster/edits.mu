@@ -16,7 +16,7 @@ type EditDescription as "Remark" = { at: int, summary: text, undo: text, bytes: 
 /// An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
 /// the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
 /// deleted. The XML includes the standby state of every node, so an edit that changes it clears `Configuration.standby`.
-/// Nothing reads `bytes`, but protocol 11 has that field.
+/// Nothing reads `bytes`, but it is part of the wire format.
 type Edit = {
   token: text,
   base: Revision,
@@ -58,16 +58,16 @@ fn withEntry(history: list<HistoryEntry>, entry: HistoryEntry): list<HistoryEntr
   else [entry] + history
 
 /// Adds an edit to the log, and trims the history, in which routine edits do not count. The newest entry is kept whatever its size, so
-/// the last edit can always be undone. Without `knowsRoutine`, all edits are alike: a member of release 0.7.0 must get the same log.
-fn withEditLogged(log: EditLog, origin: Node, edit: Edit, epoch: int, knowsRoutine: bool): EditLog {
+/// the last edit can always be undone.
+fn withEditLogged(log: EditLog, origin: Node, edit: Edit, epoch: int): EditLog {
   let newest = HistoryEntry(epoch: epoch, origin: origin, remark: edit.remark)
   var history: list<HistoryEntry> = []
   var bytes = 0
   var counted = 0
-  for entry in if knowsRoutine then withEntry(log.history, newest) else [newest] + log.history {
+  for entry in withEntry(log.history, newest) {
     if history != [] { bytes := bytes + entry.remark.bytes }
     if counted < longestHistory and bytes <= mostHistoryBytes { history := append(history, entry) }
-    if not (knowsRoutine and isRoutine(entry)) { counted := counted + 1 }
+    if not isRoutine(entry) { counted := counted + 1 }
   }
   return EditLog(receipts: log.receipts + { origin: Receipt(token: edit.token, epoch: epoch) }, history: history)
 }

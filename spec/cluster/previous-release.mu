@@ -1,24 +1,48 @@
-/// What a ring does differently while it has a member of release 0.7.0, whose decisions must be the same (see `cluster/versions`).
-/// Such a ring acts whenever it has quorum.
+/// Everything that serves members of release 0.8.0, which has protocol 12. A ring with such a member must decide as that does (see
+/// `cluster/versions`). Other modules only pass `hasPreviousRelease` on to these functions, as
+/// src/spec-loader/previous-release.test.ts checks.
 
-use cluster/revisions: CommitState
+use cluster/messages: Cluster, ringNodesOf, satellitesOf
+use cluster/peers: isOnline
+use cluster/steps: Step, withPredecessors
 
-/// Whether all members apply `cluster/authority`.
-fn knowsAuthority(protocol: int): bool = protocol >= 12
+fn isPreviousProtocol(protocol: int): bool = protocol < 13
 
-/// The sides of a split pair have formed rings with the same number, and both may have changed the CIB until one fenced the other. These
-/// members yield to the survivor, however many changes they have made.
-fn fencedRivals(protocol: int, candidates: map<Node, CommitState>): set<Node> {
-  if knowsAuthority(protocol) { return {} }
-  let states = { n: one for n, one in candidates where one.revision.epoch > 0 }
-  let survivors = { one.revision.ring for _, one in states where not one.restored }
+/// The attribute with the ids of the nodes that a member has last seen with sbd. Release 0.8.0 ignores the daemon of a node that it lacks.
+const sbdIdsAttribute: text = "#sbd-nodes"
+
+/// Release 0.8.0 takes the absent ring nodes for possible parents of satellites unless they are fewer than the members, even if they
+/// have no authority.
+fn presumedRivals(hasPreviousRelease: bool, cluster: Cluster): set<Node> {
+  if not hasPreviousRelease { return {} }
+  let ringNodes = ringNodesOf(cluster)
+  let absent = { n for n in ringNodes where not isOnline(cluster.cib.nodes[cluster.hosts[n]]) }
+  return if 2 * size(absent) >= size(ringNodes) then absent else {}
+}
+
+/// The steps that switch off or reboot these nodes.
+fn fencingsOf(steps: map<int, Step>, cluster: Cluster, nodes: set<Node>): set<int> {
+  let hosts = toSet(values(cluster.hosts & nodes))
   return {
-    n
-    for n, one in states
-    where one.revision.ring not in survivors and exists ring in survivors: ring.seq == one.revision.ring.seq
+    id
+    for id, s in steps
+    where match s.command {
+      FenceNode(h, action) => h in hosts and action != "on"
+      _ => false
+    }
   }
 }
 
-/// Whether a restarted member undoes an unconfirmed change although a later ring has used it: it does if it has another such change.
-fn undoesUsedChange(protocol: int, restarted: CommitState, holder: CommitState): bool =
-  not knowsAuthority(protocol) and restarted.revision != holder.committed
+/// Orders the fencing of the satellites that are offline after that of the presumed rivals.
+fn fencingRivalsFirst(inout steps: map<int, Step>, hasPreviousRelease: bool, cluster: Cluster) {
+  if not hasPreviousRelease { return }
+  let missing = { n for n in satellitesOf(cluster) where not isOnline(cluster.cib.nodes[cluster.hosts[n]]) }
+  if missing == {} { return }
+  let ofSatellites = fencingsOf(steps, cluster, missing)
+  let ofRivals = fencingsOf(steps, cluster, presumedRivals(hasPreviousRelease, cluster))
+  // Without `concurrent-fencing`, the scheduler has chained all of them.
+  for id in ofRivals { steps[id].after := steps[id].after - ofSatellites }
+  for id in ofSatellites - withPredecessors(steps, ofRivals) {
+    steps[id].after := steps[id].after + ofRivals
+  }
+}

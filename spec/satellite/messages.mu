@@ -41,8 +41,7 @@ type SatelliteTable as "Knowledge" = {
 ///
 /// - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
 /// - `lastEventAt`: the sequence number of the latest event that it logged or missed.
-/// - `openSessions`: the satellites with which it has an open session, and its own id. Without that id in every report, a parent of 0.7.0
-///   does not let drained parents adopt, and so decides differently.
+/// - `openSessions`: the satellites with which it has an open session.
 /// - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
 /// - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
 type SyncReport as "Stance" = {

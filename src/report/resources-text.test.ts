@@ -9,6 +9,7 @@ const status: ResourcesStatus = {
   ring: '1.11',
   tickets: {},
   notes: [],
+  problems: [],
   waitsFor: [],
   epoch: 3,
   maintenance: false,

@@ -58,8 +58,7 @@ export function resourcesText(status: ResourcesStatus): string {
   ].join('\n')
 }
 
-/** A daemon of 0.7.0 reports none. */
-export function problemTexts({ problems = [] }: Partial<Pick<ResourcesStatus, 'problems'>>): string[] {
+export function problemTexts({ problems }: Pick<ResourcesStatus, 'problems'>): string[] {
   return problems.map(one => one.text)
 }
 

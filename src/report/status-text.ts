@@ -48,7 +48,7 @@ function ticketMemberRows({ ticket, members }: TicketStatus): (readonly [string,
     ...(members.pending === null ? [] : [`those of booth.conf are NOT IN FORCE yet: ${members.pending}`]),
     ...(members.warnings ?? []).map(one => `WARNING: ${one}`),
     ...members.differences.map(one => `WARNING: ${one.text}`),
-    ...members.unchecked.map(one => `${one} runs boothd or an earlier release, so its settings are not compared`),
+    ...members.unchecked.map(one => `${one} runs boothd, so its settings are not compared`),
   ]
   return lines.map(line => [`members of ${ticket}`, line])
 }

@@ -5,23 +5,15 @@ import { expect, test } from 'vitest'
 import { ControllerMessageShape } from '../../gen/cluster/messages.ts'
 import { closure, loadSources, shippedFolder } from './load.ts'
 
-/** A daemon of 0.7.0 sends none of these on a ring of protocol 11, apart from `DiskReport`, which no member reads there. */
-const unneeded = [
-  ...['Configure', 'SetStandby', 'DiskReport', 'SpaceWanted', 'SpaceReport', 'Brings', 'InDoubt', 'CarriedOver'],
-  ...['NeverQuorate', 'RolesKnown', 'DeletionsKnown'],
-]
-
 /** What a decoder insists on: every field, also one with a default, and no other. */
-function layoutOf(shape, around = [], omitted = []) {
+function layoutOf(shape, around = []) {
   if (around.includes(shape)) return shape.name
-  const inner = one => layoutOf(one, [...around, shape], omitted)
+  const inner = one => layoutOf(one, [...around, shape])
   const fields = all => Object.fromEntries(all.map(one => [one.name, inner(one.shape)]))
   if (shape.kind === 'record')
     return { exactly: Object.keys(fields(shape.fields)).sort().join(), ...fields(shape.fields) }
   if (shape.kind === 'enum')
-    return Object.fromEntries(
-      shape.cases.filter(one => !omitted.includes(one.name)).map(one => [one.name, inner({ ...one, kind: 'record' })]),
-    )
+    return Object.fromEntries(shape.cases.map(one => [one.name, inner({ ...one, kind: 'record' })]))
   return { kind: shape.kind, ...(shape.key && { key: inner(shape.key) }), ...(shape.of && { of: inner(shape.of) }) }
 }
 
@@ -42,5 +34,5 @@ test("the controllers' messages of the last release keep their fields, so that i
     .get('cluster/messages')
     .types.find(one => one.name === ControllerMessageShape.name).shape
   expect(released.cases.length).toBeGreaterThan(50)
-  expect(layoutOf(ControllerMessageShape)).toMatchObject(layoutOf(released, [], unneeded))
+  expect(layoutOf(ControllerMessageShape)).toMatchObject(layoutOf(released))
 })

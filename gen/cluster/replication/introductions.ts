@@ -139,5 +139,5 @@ export const NodesCorrectedShape: RecordShape = {
 }
 
 export function namesIn(cluster: Cluster): SortedMap<NodeId, string> {
-  return mapValues(cluster.hosts, h => itemAt(cluster.cib.nodes, h, '40:54').name)
+  return mapValues(cluster.hosts, h => itemAt(cluster.cib.nodes, h, '39:54').name)
 }

@@ -11,7 +11,7 @@ import { type Statement, StatementShape } from '../../ticket/members/lists.ts'
  */
 export type Challenge = Rec & { readonly incarnation: number; readonly count: number }
 
-/** Asks for a statement. boothd and earlier releases read this as `AskStatus`, and are sent no statement. */
+/** Asks for a statement. boothd reads this as `AskStatus`, and is sent no statement. */
 export type AskStatement = Rec & { readonly kind: 'AskStatement' }
 
 /**

@@ -221,7 +221,7 @@ export interface RegistryMembersState {
   /** The count of the current challenge to each peer, and the latest challenge from each. */
   readonly sessions: SortedMap<NodeId, number>
   readonly echoes: SortedMap<NodeId, Challenge>
-  /** The peers that answer, but make no statement: boothd, or an earlier release. */
+  /** The peers that answer, but make no statement, as boothd does. */
   readonly unversioned: SortedSet<NodeId>
   readonly unanswered: SortedSet<NodeId>
   /**
@@ -858,7 +858,7 @@ function unheard(x: RegistryMembersReading): SortedSet<NodeId> {
 }
 
 /**
- * A member of an earlier release, or of booth's protocol, stores no list, so the file has to be trusted. Two of three members may
+ * A member of booth's protocol stores no list, so the file has to be trusted. Two of three members may
  * begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
  * An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
  */

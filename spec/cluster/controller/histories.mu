@@ -47,7 +47,7 @@ part of Controller {
 
   /// In maintenance no monitor would report the failure again, so the resource is probed, as after a cleanup.
   routine clearFailCount(host: int, name: text) {
-    if not hasEarlierRelease and name in attempt(inMaintenanceOn(host, replica.cluster.cib)) ?? {} {
+    if name in attempt(inMaintenanceOn(host, replica.cluster.cib)) ?? {} {
       applyCleanup(host, CleanupRequest(refresh: false), Some({ name }))
     }
     setHostHistory(host, withFailuresCleared(hostHistory(host), name))

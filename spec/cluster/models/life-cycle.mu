@@ -1,7 +1,5 @@
 /// The life cycle of nodes, with the real controller. Here a node of the model is only an id: the machine behind it can be renamed or
 /// replaced, and can have the state folder of another cluster. The fence device knows machines by name alone.
-///
-/// The models named `…Before` use protocol 8, which takes the CIB's names and every folder as given, and show the faults.
 
 use policy/ocf: exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
 use policy/state: unknown

@@ -6,6 +6,7 @@ use cluster/models/remote: RemoteRules
 use cluster/models/remote-world: OnSatellite, withSatellite
 
 /// Both halves have quorum, and reach the satellite. The device may take longer than the grace period, and either half may win.
+/// A parent serves the satellite only after it has fenced the other half.
 model RemotePairSplits of RemoteRules {
   nodes satellite { Outpost { contested: true } }
   nodes members { RoomPort { quorum: 1, all: 2, lagging: true } }
@@ -16,23 +17,11 @@ model RemotePairSplits of RemoteRules {
   monitors ActiveOnce, OnSatellite, SoundPlans
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.up and m.Controller.members == { m.id } and m.Controller.idle and m.open
-  expect holds, distinct 11_550
-}
-
-/// The same on a ring that decides as release 0.7.0 does, without the rule of authority.
-model RemotePairSplitsBefore of RemotePairSplits {
-  nodes members { Replicator { protocol: 11 } }
-  expect holds, distinct 10_611
-}
-
-/// The same with parents that serve the satellite only after they have fenced the other half.
-model RemotePairWaits of RemotePairSplits {
-  nodes members { Adopter { awaitsAuthority: true } }
   expect holds, distinct 2_509
 }
 
 /// The satellite's parent is cut off from two other nodes, and could be quorate alone. The two have no authority until they have fenced it.
-model RemoteRivalMinority of RemotePairWaits {
+model RemoteRivalMinority of RemotePairSplits {
   nodes members: 3 { RoomPort { all: 3 }, Controller { initial: withSatellite(3) }, Console { base: withSatellite(3) } }
   world {
     operator Part(alone in { 3 }) at room <= 1

@@ -64,11 +64,8 @@ signal Snap
 signal Isolate
 signal Reconnect
 
+/// Adopts the satellite only with authority, as `Parent` does.
 machine Adopter {
-  config {
-    /// Whether it adopts the satellite only with authority, as `Parent` does after release 0.7.0.
-    awaitsAuthority: bool = false
-  }
   state {
     lacksAuthority: bool = false
     formed: Ring = Ring(rep: self, seq: 0)
@@ -77,10 +74,9 @@ machine Adopter {
   }
   on Regular(ring) {
     formed := ring
-    lacksAuthority := config.awaitsAuthority
+    lacksAuthority := true
   }
   on AuthorityChanged(mayAct) {
-    when config.awaitsAuthority else "quorum alone decides"
     lacksAuthority := not mayAct
     knock()
   }

@@ -31,19 +31,19 @@ mutant AcknowledgesUncommitted of Replicator on CommittedInPair {
 
 /// A restart undoes an uncommitted change, although a later ring is known to have used it.
 mutant UndoesUsedChange of Replicator on UsedChangeUndone {
-  change `holder not in inUse or` to `true or`
+  change `holder not in inUse` to `true`
   caught by neverRevived
 }
 
 /// It does so if it has an earlier uncommitted change itself.
 mutant UndoesLaterUsedChange of Replicator on UsedChangeUndone {
-  change `undoesUsedChange(protocol,` to `undoesUsedChange(11,`
-  change `then passedOver(open, states)` to `then keys(open) - keys(open)`
+  change `holder not in inUse` to `(holder not in inUse or other.revision != commitOffers[holder].committed)`
+  change `passed = passedOver(open, states)` to `passed = keys(open) - keys(open)`
   caught by neverRevived
 }
 
 /// A restarted node with an abandoned change casts doubt on the change of a later ring, and wins.
 mutant AbandonedCastsDoubt of Replicator on AbandonedTwice {
-  change `then passedOver(open, states)` to `then keys(open) - keys(open)`
+  change `passed = passedOver(open, states)` to `passed = keys(open) - keys(open)`
   caught by neverRevived
 }

@@ -5,7 +5,7 @@ use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
 use cluster/models/remote-fencing: RemoteFencedAcrossRings, RemoteFencedAgain, RemoteFencedOnce
 use cluster/models/remote-recovery: RemoteSettles
-use cluster/models/remote-splits: RemotePairSplits, RemotePairSplitsBefore, RemoteRivalMinority
+use cluster/models/remote-splits: RemotePairSplits, RemoteRivalMinority
 use cluster/remote-nodes: RemoteNodes
 use cluster/models/remote: RemoteFormerParent, RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned,
   RemoteReturnsAfterOrder, RemoteUnrelated
@@ -80,12 +80,6 @@ mutant GrantsSecondGrace of RemoteNodes on RemoteFencedAgain {
 mutant ObeysEarlierSession of RemoteExecutor on RemoteFormerParent {
   change `sessionValid and currentParent == Some(peer) and session == Some(theirs)` to `true`
   caught by startedOnce
-}
-
-/// Each half of a pair fences the satellite that follows the other half.
-mutant RemoteFencedWithRival of Controller on RemotePairSplitsBefore {
-  change `fencingRivalsFirst(steps, input.cluster)` to ``
-  caught by untouched
 }
 
 /// The grace period passes while the winner fences the satellite's parent, and the satellite gets no other.

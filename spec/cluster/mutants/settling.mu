@@ -27,7 +27,7 @@ mutant AttributeInterruptsRestart of Controller on RestartKeepsAttribute {
 
 /// Only the instance that has deleted its attribute first completes its restart.
 mutant OnlyFirstInstanceRestarts of Controller on CloneRestartKeepsAttributes {
-  change `aborted and (restarting == {} or hasEarlierRelease)` to `aborted`
+  change `aborted and restarting == {}` to `aborted`
   caught by undisturbed
 }
 

@@ -5,6 +5,7 @@ use cluster/messages: Configuration, Announce, Synchronized, ringNodesOf
 use cluster/edit-turns: EpochsDropped
 use cluster/properties: Superseded
 use cluster/replication: Discarded, effective, mostDiscarded, redefined
+use cluster/previous-release: isPreviousProtocol
 use cluster/revisions: descends, older, sharedEpoch
 
 part of Replicator {
@@ -15,7 +16,7 @@ part of Replicator {
   /// The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
   /// fenced.
   fn newest(): Node {
-    let excluded = outsiders + withAbandonedChanges() + losersOfSplit()
+    let excluded = outsiders + withAbandonedChanges() + overruled()
     var best = min(replicas - excluded)
     for n, offer in offers - excluded {
       let other = offers[best]
@@ -60,7 +61,7 @@ part of Replicator {
     var cluster = effective(now)
     if not ringVerdict.hasNewest { cluster.cib := heedingQuorum(cluster.cib) }
     let changed = if foreign then { r.name for r in before.cluster.cib.resources } else redefined(before, given)
-    emit Synchronized(cluster, changed, verdict: ringVerdict, protocol)
+    emit Synchronized(cluster, changed, verdict: ringVerdict, hasPreviousRelease: isPreviousProtocol(protocol))
   }
   routine preserve(loser: Configuration) { discarded := take([loser] + discarded, mostDiscarded) }
 }

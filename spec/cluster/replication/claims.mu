@@ -9,7 +9,6 @@ use votequorum/messages: AuthorityChanged, SetExpectedVotes
 use cluster/authority: Authority, Claim, Partition, RingVerdict, authorityOf, couldActWithout, ignoresQuorum,
   prevailing, unchallenged, verdictOn
 use cluster/messages: Announce, ringNodesOf
-use cluster/previous-release: knowsAuthority
 use cluster/revisions: Revision, older
 
 /// To the runtime, and from it at startup. The heirs hold only for a node that has at least this `revision`.
@@ -68,7 +67,7 @@ part of Replicator {
   /// The members whose revisions an override has made void.
   fn overruled(): set<Node> {
     let madeOn = { n: one.revision.ring.seq for n, one in commitOffers - outsiders where one.revision.epoch > 0 }
-    let winners = if knowsAuthority(protocol) then prevailing(claims, madeOn) else {}
+    let winners = prevailing(claims, madeOn)
     return if winners == {} then {} else replicas - winners
   }
 
@@ -86,7 +85,7 @@ part of Replicator {
       nodes: nodes,
       ignoresQuorum: ignores(),
       isFounding: strangers == replicas,
-      claims: if knowsAuthority(protocol) then claims else {}
+      claims: claims
     )
     ringVerdict := verdictOn(partition)
     overriddenOn := if nodes subset replicas then None else last([seq for seq in overrides() by seq])

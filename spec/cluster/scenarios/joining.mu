@@ -5,6 +5,7 @@ use cluster/messages: Drain, Synchronized
 use cluster/nodelist: AmendNodes, Deferred, Listing, Roster, ShareNodelist, Snapshot
 use cluster/provenance: Home, Provenance
 use cluster/replication/introductions: CibWanted, Description, SaveHome, TurnedAway
+use cluster/versions: protocolVersion
 use cluster/revisions: Revision
 use cluster/models/cibs: sized, trialNode, value
 use cluster/models/scripted: ScriptedNodelist, ScriptedReplicator, firstRing, nextRing
@@ -88,7 +89,10 @@ scenario "two members whose files give them one name are both turned away" on Sc
     ),
     from: 2
   ) at 1
-  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 11), from: 2) at 1
+  run Announced(
+    RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: protocolVersion),
+    from: 2
+  ) at 1
   settle for 5ms
   expect emitted(TurnedAway) == [TurnedAway(1, NameInUse(2)), TurnedAway(2, NameInUse(1))]
     and emitted(Synchronized) == []

@@ -108,19 +108,13 @@ scenario "an agent's health attribute stops a resource, which is then watched as
   expect 1.stops == ["web"] and [e.job for e in emitted(Execute)] == [watching() with { expected: exitNotRunning }]
 }
 
-scenario "an attribute that nothing reads causes no plan, unless a member has release 0.7.0" on ScriptedController {
+scenario "an attribute that nothing reads causes no plan" on ScriptedController {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
   run Synchronized(sized(1), {}, unchallenged) at 1
   settle for 1s
   run AttributesChanged({ 1: { "lag": AttributeValue("1", value("1", None, None)) } }) at 1
   expect emitted(Planned) == []
-  run Regular(nextRing, { 1 }) at 1
-  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
-  run Synchronized(sized(1), {}, unchallenged, protocol: 11) at 1
-  settle for 1s
-  run AttributesChanged({ 1: { "lag": AttributeValue("2", value("2", None, None)) } }) at 1
-  expect size(emitted(Planned)) == 1
 }
 
 scenario "the pause before another promotion ends with a new transition or ring" on ScriptedController with {

@@ -8,27 +8,25 @@ use cluster/fence-events: FenceEvent
 use cluster/fence-history: DateEvent, FenceAnswer
 use cluster/fencer: Request, selfReset
 use cluster/leases: LeaseExpired
-use cluster/messages: Announce, AttributesChanged, Grant, SequenceNumber, TicketsChanged
+use cluster/messages: Announce, AttributesChanged, ControllerMessage, Grant, SequenceNumber, TicketsChanged
 use cluster/revisions: Revision
-use cluster/versions: Incompatible
+use cluster/versions: Incompatible, oldestProtocol
 use cluster/models/cibs: sized, value
 use cluster/models/scripted: ScriptedServices, ScriptedSocket, TicketOrdered, firstRing, nextRing
 
 fn asking(action: text): Request = Request(name: "b", action, timeout: 60_000, delay: 0, barred: {}, succeeded: {})
+fn offer(protocol: int): ControllerMessage = RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol)
 
 scenario "a member that is too old is reported once on each ring" on ScriptedServices {
-  run Deliver(GroupMcast("muster-resources-4", 1, "", 0), from: 1) at 1
-  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 11), from: 1) at 1
+  run Announced(offer(oldestProtocol), from: 1) at 1
   expect 1.foreign == {}
-  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 10), from: 2) at 1
-  expect emitted(Incompatible) == [Incompatible(2, 10)]
-  run Deliver(GroupMcast("muster-resources-3", 1, "", 0), from: 3) at 1
-  expect emitted(Incompatible) == [Incompatible(3, 3)]
-  run Deliver(GroupMcast("muster-resources-3", 1, "", 0), from: 3) at 1
+  run Announced(offer(11), from: 2) at 1
+  expect emitted(Incompatible) == [Incompatible(2, 11)]
+  run Announced(offer(11), from: 2) at 1
   expect emitted(Incompatible) == []
   run Regular(nextRing, { 1, 3 }) at 1
-  run Deliver(GroupMcast("muster-resources", 0, "", 0), from: 3) at 1
-  expect emitted(Incompatible) == [Incompatible(3, 2)] and keys(1.foreign) == { 3 }
+  run Announced(offer(10), from: 3) at 1
+  expect emitted(Incompatible) == [Incompatible(3, 10)] and keys(1.foreign) == { 3 }
 }
 
 const switchedOff: FenceEvent = FenceEvent(

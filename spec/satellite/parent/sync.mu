@@ -72,7 +72,7 @@ part of Parent {
       at: at,
       intact: intact,
       lastEventAt: lastEventAt,
-      openSessions: open + { self },
+      openSessions: open,
       capacity: most,
       parents: keys(config.parents),
       ringOffset: ringOffset

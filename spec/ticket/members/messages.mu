@@ -5,7 +5,7 @@ use ticket/members/lists: Statement
 /// A value that its sender has never used before: its incarnation, and how many sessions with the receiver it has begun.
 type Challenge = { incarnation: int, count: int }
 
-/// Asks for a statement. boothd and earlier releases read this as `AskStatus`, and are sent no statement.
+/// Asks for a statement. boothd reads this as `AskStatus`, and is sent no statement.
 message AskStatement
 /// `echo` is the receiver's latest challenge, which proves that this was sent after that. With `asks`, the receiver answers.
 message MemberStatement(statement: Statement, challenge: Challenge, echo: Challenge?, asks: bool)

@@ -223,7 +223,7 @@ machine RegistryMembers {
     return if hasInherited then unlistedBy else unlistedBy + (sites - heard)
   }
 
-  /// A member of an earlier release, or of booth's protocol, stores no list, so the file has to be trusted. Two of three members may
+  /// A member of booth's protocol stores no list, so the file has to be trusted. Two of three members may
   /// begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
   /// An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
   fn basis(): Basis =

@@ -17,7 +17,7 @@ part of RegistryMembers {
     /// The count of the current challenge to each peer, and the latest challenge from each.
     sessions: map<Node, int> = {}
     echoes: map<Node, Challenge> = {}
-    /// The peers that answer, but make no statement: boothd, or an earlier release.
+    /// The peers that answer, but make no statement, as boothd does.
     unversioned: set<Node> = {}
     unanswered: set<Node> = {}
     /// The peers that have answered with `Unlisted`, and have made no statement since. The `objectors` have not missed a roll call.
@@ -73,7 +73,7 @@ part of RegistryMembers {
 
   on Heartbeat(incarnation) from peer {
     when peer in keys(contacts) else "the sender is no member"
-    // The owner of an earlier release counts by its file, which this member takes to be the same as its own.
+    // An owner that speaks booth's protocol counts by its file, which this member takes to be the same as its own.
     if incarnation == 0 and agreesOnList(settings) and not isAgreed() {
       found(firstVersion, settings.members)
       review()

@@ -203,18 +203,18 @@ model RegistryDeep {
   always oneOwner: no a, b in alive: a != b and a.granted and b.granted
 }
 
-machine EarlierRelease {
+machine NoStatements {
   ignore AskStatement, MemberStatement, Unlisted because "it does not know these messages"
 }
 
-stack EarlierMember = Ticket, EarlierRelease
+stack BoothdMember = Ticket, NoStatements
 
-/// The members come from an earlier release, and the arbitrator still runs it.
-model UpgradeDeep of RegistryDeep {
+/// The sites have moved from booth's protocol to a registry, and the arbitrator still runs boothd.
+model BoothdDeep of RegistryDeep {
   nodes owner { MemberHost { wasInUse: true } }
   nodes site { MemberHost { sibling: Some(three) } }
-  nodes arbitrator: 1 of EarlierMember {
-    Ticket { sites: { 1, 2 }, arbitrators: { 3 }, protocol: Registry, expire: 12s, renewalFreq: 3s, acquireAfter: 3s }
+  nodes arbitrator: 1 of BoothdMember {
+    Ticket { sites: { 1, 2 }, arbitrators: { 3 }, protocol: Booth, expire: 12s, renewalFreq: 3s, acquireAfter: 3s }
   }
 }
 

@@ -5,7 +5,7 @@ interface NounParts {
   readonly actions: readonly Verb[]
   /** The one of `actions` that runs if none is named. */
   readonly otherwise?: Verb
-  /** `otherwise` starts a daemon, so the bare noun prints the help, unless systemd waits for that daemon. */
+  /** `otherwise` starts a daemon, so the bare noun prints the help. */
   readonly startsDaemon?: true
 }
 
@@ -57,7 +57,7 @@ export class Noun extends Command {
     const word = words[at]
     // The complaint of an action that was not named would hide the other actions.
     if (words.length === 0 && this.usual?.registeredArguments.some(one => one.required)) this.help({ error: true })
-    if (words.length === 0 && this.#startsDaemon && !process.env.NOTIFY_SOCKET) this.help({ error: true })
+    if (words.length === 0 && this.#startsDaemon) this.help({ error: true })
     if (word === undefined || word.startsWith('-')) return words
     if (this.actions.some(one => one.name() === word)) return [word, ...words.toSpliced(at, 1)]
     if (this.usual?.registeredArguments.length) return words

@@ -85,7 +85,7 @@ const resultMessages: Readonly<Record<string, string>> = {
   More: 'requested; the election has no result yet. muster status names the members that do not answer',
   Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
   NoCluster:
-    "pending: this site's cluster does not answer, has no quorum, or runs an earlier release. The grant follows once you have changed that",
+    "pending: this site's cluster does not answer, or has no quorum. The grant follows once you have changed that",
   NotWritten: "this site owns it, but the grant has not reached its cluster yet. The member's log says why",
   HoldEnded: 'no other member keeps a hold. Another site can get it when the promises to the former owner have run out',
   HoldRemains: 'a member has not confirmed the end of the hold. Repeat the command, unless the ticket has a new owner',

@@ -66,10 +66,10 @@ test('members whose plans differ say so, and form a new ring', async () => {
 
 test('a member before the oldest protocol stalls the ring, and is told the way', async () => {
   const replicator = spec('Replicator')
-  const configure = (self, given) => replicator.configure(self, self === 2 ? { ...given, protocol: 10 } : given)
+  const configure = (self, given) => replicator.configure(self, self === 2 ? { ...given, protocol: 11 } : given)
   const { log } = await play(name => (name === 'Replicator' ? { ...replicator, configure } : spec(name)))
   expect(log).toMatch(
-    /a1: a2 runs an incompatible release \(controller protocol 10;.*upgrade all nodes to 0\.7\.0 first/,
+    /a1: a2 runs an incompatible release \(controller protocol 11;.*upgrade all nodes to 0\.8\.0 first/,
   )
   expect(log.split('schedule: kill')[0]).not.toMatch(/is active]|is off]/)
 })

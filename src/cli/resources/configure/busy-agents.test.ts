@@ -1,6 +1,4 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { noEdits, routineSummary, withEditLogged } from '../../../../gen/cluster/edits.ts'
-import { rec } from '../../../core/value.ts'
 import { readVerbatim } from '../../../formats/cib/verbatim.ts'
 import { patchBetween } from '../../../policy/edits/swap.ts'
 import { withValue } from '../../../policy/edits/values.ts'
@@ -110,12 +108,4 @@ test("a replacement is stale after an operator's change between those of agents"
   await done('resource disable db')
   await score(2)
   await refused(`cib replace ${file}`, 'stale version')
-})
-
-// Two members whose logs differ at one revision would report a conflict.
-test('beside a member of 0.7.0, the history keeps the last hundred edits, as that member does', () => {
-  const edit = rec({ token: '', remark: rec({ at: 0, summary: routineSummary, undo: '', bytes: 0 }) })
-  const epochs = Array.from({ length: 120 }, (_, i) => i + 1)
-  const { history } = epochs.reduce((log, epoch) => withEditLogged(log, 1, edit, epoch, false), noEdits)
-  expect(history.items.map(one => one.epoch)).toEqual(epochs.slice(20).reverse())
 })

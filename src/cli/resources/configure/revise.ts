@@ -153,9 +153,8 @@ export async function reviseOnNode(
   needsConsent = false,
 ): Promise<number> {
   async function drafted(): Promise<Draft> {
-    const { xml, base, epoch } = await preview(node)
-    // A daemon that has not been restarted since the upgrade from 0.7.0 sends no base.
-    const before = base === undefined ? await storedCib(node, epoch) : unplacedCib(base)
+    const { xml, base } = await preview(node)
+    const before = unplacedCib(base)
     const after = unplacedCib(xml)
     return { node, before, after: differenceOf(before, after, 'shown').length > 0 ? after : before, isValid: true }
   }

@@ -15,7 +15,7 @@ test('the last announcement of a node outlasts its loss and a restart, until it 
     const context = recordsContext(realFiles)
     const nodes = sbdNodes(openRecords(folder, context), context, { members: () => members, setOwn: () => {} })
     const written = new Map(withSbd.map(id => [id, new Map([['#sbd', { exact: 'running' }]])]))
-    for (const [id, exact] of Object.entries(lists)) written.get(Number(id))?.set('#sbd-nodes', { exact })
+    for (const [id, exact] of Object.entries(lists)) written.get(Number(id))?.set('#sbd-daemons', { exact })
     nodes.handlerFor('AttributesAre')?.({ written } as never)
     return [1, 2, 3].filter(id => nodes.lastSeen(id).size > 0)
   }
@@ -44,8 +44,8 @@ test('the disks of a lost node are remembered across a restart, beside what each
   }
   // The list of 0.7.0 has only ids.
   writeFileSync(`${folder}/sbd-nodes.json`, '[1,2]')
-  expect(start({ 1: { '#sbd-nodes': '2' } })).toEqual([sbdDaemonOf(0, [], 3)])
+  expect(start({ 1: { '#sbd-daemons': '2:0 3' } })).toEqual([sbdDaemonOf(0, [], 3)])
   start({ 1: {}, 2: { '#sbd': '1 10 a' } })
-  const other = { '#sbd-nodes': '2', '#sbd-daemons': '2:1 3 b' }
+  const other = { '#sbd-daemons': '2:1 3 b' }
   expect(start({ 3: other })).toEqual([sbdDaemonOf(1, ['a'], 10), sbdDaemonOf(1, ['b'], 3)])
 })

@@ -1,4 +1,5 @@
 import type { AttributesChanged, Departing } from '../../../../gen/cluster/messages.ts'
+import { sbdIdsAttribute } from '../../../../gen/cluster/previous-release.ts'
 import { announcesSbd, lastSeen, type SbdDaemon, sbdNodesAfter } from '../../../../gen/cluster/sbd-fencing.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
@@ -23,8 +24,8 @@ interface Attributes {
 type Known = SortedMap<NodeId, SbdDaemon>
 
 export const runsAttribute = '#sbd'
-/** The ids of the nodes that a member has last seen with sbd, and their daemons, each as `ID:TEXT`. */
-const [knownAttribute, daemonsAttribute] = ['#sbd-nodes', '#sbd-daemons']
+/** The nodes that a member has last seen with sbd, and their daemons, each as `ID:TEXT`. */
+const daemonsAttribute = '#sbd-daemons'
 const pollMs = 2000
 
 const textOf = ({ disks, ioTimeout }: SbdDaemon): string => [disks.count, ioTimeout, ...disks.uuids].join(' ')
@@ -35,8 +36,9 @@ export function daemonIn(text = ''): SbdDaemon {
   return sbdDaemonOf(Number(count ?? 0), uuids, Number(ioTimeout ?? defaultIoTimeout))
 }
 
-const knownOf = (ids: readonly NodeId[], daemons: readonly string[]): Known =>
-  mapOf(ids.map(id => [id, daemonIn(daemons.find(one => one.startsWith(`${id}:`))?.split(':')[1])] as const))
+/** Reads the result of `daemonsOf`. An entry may be a bare id. */
+const knownOf = (entries: readonly string[]): Known =>
+  mapOf([...new Map(entries.map(one => one.split(':')).map(([id, text]) => [Number(id), daemonIn(text)]))])
 const daemonsOf = (known: Known): string[] => known.values.map((one, i) => `${known.keys[i]}:${textOf(one)}`)
 
 /** Announces this node's sbd, and stores the announcements of all nodes, for `spec/cluster/sbd-fencing.mu`. */
@@ -45,8 +47,8 @@ export function sbdNodes(records: Records, { system }: ResourceContext, { member
   /** An array with the ids, and then the daemons. */
   const file = 'sbd-nodes.json'
   function parse(text: string): Known {
-    const items = JSON.parse(text)
-    return knownOf(items.filter(Number.isSafeInteger), items.map(String))
+    const items: unknown[] = JSON.parse(text)
+    return knownOf(items.map(String).filter(one => /^\d+(:|$)/.test(one)))
   }
   const print = (): string => JSON.stringify([...known.keys, ...daemonsOf(known)])
   let known: Known = records.load(file, parse, 'no node is fenced by sbd until it has been seen again') ?? mapOf([])
@@ -57,7 +59,7 @@ export function sbdNodes(records: Records, { system }: ResourceContext, { member
   function announce(): void {
     const own = runningSbd?.()
     setOwn(daemonsAttribute, daemonsOf(known).join() || null)
-    setOwn(knownAttribute, known.keys.join() || null)
+    setOwn(sbdIdsAttribute, known.keys.join() || null)
     setOwn(runsAttribute, own && announcesSbd(leavesResources) ? textOf(own) : null)
   }
 
@@ -65,7 +67,7 @@ export function sbdNodes(records: Records, { system }: ResourceContext, { member
     // `written` omits the members that have no attribute.
     const listOf = (id: NodeId, name: string): string[] => written.get(id)?.get(name)?.exact.split(',') ?? []
     const ids = [...members()]
-    memories = mapOf(ids.map(id => [id, knownOf(listOf(id, knownAttribute).map(Number), listOf(id, daemonsAttribute))]))
+    memories = mapOf(ids.map(id => [id, knownOf(listOf(id, daemonsAttribute))]))
     const announced = ids.flatMap(id => listOf(id, runsAttribute).map(text => [id, daemonIn(text)] as const))
     known = sbdNodesAfter(known, setOf(ids), mapOf(announced))
     if (print() === stored) return

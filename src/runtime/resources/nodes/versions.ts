@@ -6,7 +6,7 @@ import type { ResourceContext } from '../context.ts'
 import { machineState } from '../machines.ts'
 
 /** The release whose protocol is `oldestProtocol`. */
-const oldestRelease = '0.7.0'
+const oldestRelease = '0.8.0'
 
 /** One sentence for each member whose controller cannot work with this one. */
 export function versionNotes(node: Node, state: NodeState): string[] {

@@ -1,5 +1,4 @@
 import type { ControllerState } from '../../../../gen/cluster/controller.ts'
-import { knowsAuthority } from '../../../../gen/cluster/previous-release.ts'
 import { watchdogSettingsOf } from '../../../../gen/cluster/watchdog.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
@@ -80,9 +79,7 @@ export function operatorRequests(
 }
 
 function whyNotStopAll(status: ResourcesStatus, { replica }: ControllerState, isEarly = false): string | undefined {
-  const { resources, maintenance, protocol } = status
-  if (protocol !== undefined && !knowsAuthority(protocol))
-    return 'a member has an earlier release; stop each node by itself'
+  const { resources, maintenance } = status
   if (maintenance) return 'the cluster stops nothing in maintenance mode'
   if (watchdogSettingsOf(replica.cluster).timeout !== 0)
     return 'the watchdog may reset the last nodes; set stonith-watchdog-timeout=0 until the cluster runs again'

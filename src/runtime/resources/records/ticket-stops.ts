@@ -8,8 +8,6 @@ import type { ResourceContext } from '../context.ts'
 import type { Records } from './records.ts'
 
 const name = 'ticket-stops'
-/** The copy of the CIB that 0.7.0 has kept for the same purpose. */
-const earlierName = 'site-cib'
 
 /** Keeps the stops of `spec/cluster/ticket-stops.mu` in memory-backed storage, and reports those of the previous daemon. */
 export function ticketStops(
@@ -31,7 +29,6 @@ export function ticketStops(
   }
 
   function announce(): void {
-    records.memory.remove(earlierName)
     const text = records.memory.read(name)
     if (text === undefined) return
     const stops = new List((JSON.parse(text) as unknown[][][]).map(round => setOf(round.map(stopOf))))

@@ -10,11 +10,7 @@ interface Supply extends Pick<Call, 'ofResource' | 'attributes'> {
 /** Serialises a supply. It contains parameters and is recorded in traces, so it is encrypted if the CIB's text `source` is. */
 export function supplyText(source: string, { ofResource, attributes, refusal }: Supply): string {
   const { parameters, meta } = attributes
-  return encryptedLike(
-    source,
-    // Without `settles`, a satellite of 0.7.0 would ask for no settling stops.
-    JSON.stringify({ own: Object.fromEntries(ofResource), parameters, meta, refusal, settles: true }),
-  )
+  return encryptedLike(source, JSON.stringify({ own: Object.fromEntries(ofResource), parameters, meta, refusal }))
 }
 
 /** Returns undefined if the text is malformed. */

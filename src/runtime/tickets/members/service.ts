@@ -44,7 +44,7 @@ export function membersService(host: Host, options: MembersOptions): MembersServ
     const warnings = [
       ...status.warnings,
       ...status.differences.map(one => one.text),
-      ...status.unchecked.map(one => `${one} runs boothd or an earlier release, so its settings are not compared`),
+      ...status.unchecked.map(one => `${one} runs boothd, so its settings are not compared`),
       ...(status.pending === null ? [] : [`the members of booth.conf are not in force yet: ${status.pending}`]),
     ]
     for (const text of warnings) if (!warned.includes(text)) log('members', text, 'warning')

@@ -32,7 +32,7 @@ export type MembersStatus = {
   /** Why the members of this member's file are not in force yet. */
   readonly pending: string | null
   readonly differences: readonly Difference[]
-  /** The members that run boothd or an earlier release, and so compare nothing. */
+  /** The members that run boothd, and so compare nothing. */
   readonly unchecked: readonly string[]
   /** The members whose votes count, and that do not answer. */
   readonly silent: readonly string[]
