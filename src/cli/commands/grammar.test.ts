@@ -8,7 +8,16 @@ const folder = mkdtempSync(`${tmpdir()}/muster-grammar-`)
 const requests = []
 /** A node that records each request. It answers the queries that precede a change, and refuses everything else. */
 const answers = {
-  resources: { quorate: true, settled: true, nodes: [], resources: [], tickets: {}, notes: [], waitsFor: [] },
+  resources: {
+    quorate: true,
+    settled: true,
+    nodes: [],
+    resources: [],
+    tickets: {},
+    notes: [],
+    problems: [],
+    waitsFor: [],
+  },
   'fence-history': { events: [] },
   'resources-actions': { actions: [] },
   satellites: { satellites: [{ node: 9, name: 's1' }], parents: [{ node: 2, name: 'beta' }] },

@@ -71,6 +71,7 @@ describe('the commands for resources', () => {
     resources: [],
     tickets: {},
     notes: [],
+    problems: [],
     waitsFor: [],
   }
   test('exits with 0 with quorum, and 2 without', async () => {

@@ -9,7 +9,7 @@ import { troublesIn } from './status.ts'
 
 function printed({ b = {}, db = {}, ...rest }) {
   return resourcesText({
-    ...{ ring: '1.d', quorate: true, settled: true, waitsFor: [], notes: [], tickets: {}, ...rest },
+    ...{ ring: '1.d', quorate: true, settled: true, waitsFor: [], notes: [], problems: [], tickets: {}, ...rest },
     nodes: [
       { name: 'a', is: 'online', attributes: {} },
       { name: 'b', is: 'online', attributes: {}, ...b },
