@@ -1,0 +1,87 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect, test } from 'vitest'
+
+const root = path.resolve(import.meta.dirname, '..')
+
+/**
+ * The most words that each page may have, with its code blocks. A fix rewrites the rule that it changes, and adds no bullet. Raise a
+ * budget only if keeping it would cost a fact or compress a sentence, and say why in the commit.
+ */
+const budgets: Readonly<Record<string, number>> = {
+  'README.md': 1730,
+  'src/docs/architecture.md': 3607,
+  'src/docs/benchmarks.md': 3817,
+  'src/docs/changelog.md': 6686,
+  'src/docs/check/cib.md': 3270,
+  'src/docs/check/corosync.md': 1841,
+  'src/docs/check/findings.md': 2323,
+  'src/docs/check/scheduler.md': 1655,
+  'src/docs/concepts.md': 1884,
+  'src/docs/explain/conform.md': 4214,
+  'src/docs/explain/incidents.md': 3935,
+  'src/docs/guide/check.md': 2513,
+  'src/docs/guide/daily-work.md': 3794,
+  'src/docs/guide/explain.md': 2667,
+  'src/docs/guide/protocols.md': 3630,
+  'src/docs/guide/resources.md': 4826,
+  'src/docs/guide/satellites.md': 1444,
+  'src/docs/guide/trial.md': 1502,
+  'src/docs/guide/two-sites.md': 2033,
+  'src/docs/origins.md': 1079,
+  'src/docs/reference/README.md': 1308,
+  'src/docs/reference/commands.md': 5907,
+  'src/docs/reference/excuses.md': 1630,
+  'src/docs/reference/json.md': 790,
+  'src/docs/reference/language.md': 6442,
+  'src/docs/reference/mixed-releases.md': 1687,
+  'src/docs/reference/modules.md': 1297,
+  'src/docs/reference/pacemaker.md': 3804,
+  'src/docs/reference/specs.md': 3283,
+  'src/docs/reference/testing.md': 4631,
+  'src/docs/run/agents.md': 2427,
+  'src/docs/run/applications.md': 2643,
+  'src/docs/run/assumptions.md': 2752,
+  'src/docs/run/authority.md': 1195,
+  'src/docs/run/fencing.md': 3543,
+  'src/docs/run/first-cluster.md': 1009,
+  'src/docs/run/install.md': 1799,
+  'src/docs/run/life-cycle.md': 1892,
+  'src/docs/run/monitoring.md': 3205,
+  'src/docs/run/nodes.md': 2307,
+  'src/docs/run/operating.md': 3344,
+  'src/docs/run/replace-corosync.md': 1674,
+  'src/docs/run/resources.md': 4667,
+  'src/docs/run/satellites.md': 2242,
+  'src/docs/run/security.md': 2476,
+  'src/docs/run/simulation.md': 1292,
+  'src/docs/run/storage.md': 1387,
+  'src/docs/run/symptoms.md': 1295,
+  'src/docs/run/takeover.md': 1604,
+  'src/docs/run/ticket-members.md': 2145,
+  'src/docs/run/tickets.md': 4535,
+  'src/docs/run/two-sites.md': 1656,
+  'src/docs/run/upgrade.md': 2665,
+  'src/docs/write/evidence.md': 2216,
+  'src/docs/write/model-checking.md': 3370,
+  'src/docs/write/projects.md': 1861,
+  'src/docs/write/running.md': 2456,
+  'src/docs/write/trace-validation.md': 1710,
+  'src/docs/write/tutorial.md': 1802,
+}
+
+const pages = [
+  'README.md',
+  ...readdirSync(path.join(root, 'src/docs'), { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.md'))
+    .map(name => `src/docs/${name.split(path.sep).join('/')}`),
+]
+
+test('each page of the manual has a word budget, and each budget has a page', () => {
+  expect(Object.keys(budgets).sort()).toEqual(pages.toSorted())
+})
+
+test.each(pages)('%s stays within its word budget', page => {
+  const words = readFileSync(path.join(root, page), 'utf8').match(/\S+/g) ?? []
+  expect(words.length).toBeLessThanOrEqual(budgets[page] ?? 0)
+})
