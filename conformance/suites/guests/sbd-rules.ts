@@ -1,6 +1,7 @@
 /*
  * Holds each rule of `muster check` about sbd against sbd itself, with corosync and Pacemaker. A scenario gives the same files to the
- * check and to the guests, expects a finding, and then provokes what that finding predicts.
+ * check and to the guests, expects a finding, and then provokes what that finding predicts. The guests have sbd 1.5.2, corosync 3.1.7 and
+ * Pacemaker 2.1.5. For `sync_timeout` a scenario sees only that sbd distrusts quorum, and no reset.
  */
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
