@@ -11,7 +11,7 @@ import { activeTwice, downtime } from '../services/history.ts'
 import { Coordinators } from './coordinators.ts'
 import type { Open, Scenario } from './scenario.ts'
 
-const page = 'replace-corosync.md'
+const page = 'run/replace-corosync.md'
 
 /** Follows src/docs/run/replace-corosync.md on real Pacemaker. */
 export const replacements: readonly Scenario[] = [

@@ -209,14 +209,16 @@ function lastNode(lab: Guests): Promise<string> {
     await lab.act('boot', 2)
     const status = 'muster resource status'
     await lab.prints(2, status, /^(?!.*are recovered after).*wait_for_all.*muster quorum expected 1/s)
-    const [quorum, confirm] = blocksOf('nodes.md', 'The last node of a pair').map(one =>
+    const [quorum, confirm] = blocksOf('run/nodes.md', 'The last node of a pair').map(one =>
       one.script.replace('beta', 'g1'),
     )
     await lab.on(2, quorum as string)
     await lab.prints(2, status, /muster fence confirm g1/)
     await lab.on(2, confirm as string)
     await lab.prints(2, 'crm_resource --wait; drbdadm dstate r0', /^Consistent\/DUnknown$/)
-    const [promote, discard, reconnect] = blocksOf('storage.md', 'Promote the last copy of DRBD').map(one => one.script)
+    const [promote, discard, reconnect] = blocksOf('run/storage.md', 'Promote the last copy of DRBD').map(
+      one => one.script,
+    )
     await lab.on(2, promote as string)
     await serves(2)
 

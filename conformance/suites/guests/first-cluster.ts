@@ -28,7 +28,7 @@ async function run(lab: Guests): Promise<string> {
   let commands = 0
   async function follow(heading: string, only?: number): Promise<string> {
     let printed = ''
-    for (const { everywhere, script } of blocksOf('first-cluster.md', heading)) {
+    for (const { everywhere, script } of blocksOf('start.md', heading)) {
       commands += script
         .replace(/<<'END'\n.*?^END$/gms, '')
         .trim()
@@ -64,5 +64,5 @@ async function run(lab: Guests): Promise<string> {
   return remark
 }
 
-/** Runs src/docs/run/first-cluster.md. */
+/** Runs "From two empty machines to a web server" in src/docs/start.md. */
 export const firstCluster: Scenario = { name: 'first_cluster', guests: 2, run }

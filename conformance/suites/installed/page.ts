@@ -9,10 +9,10 @@ export interface Block {
   readonly script: string
 }
 
-/** The `sh` blocks under a heading of a page in src/docs/run. The first line of each says where it runs. */
+/** The `sh` blocks under a heading of a page in src/docs, up to the next heading. The first line of each says where it runs. */
 export function blocksOf(page: string, heading: string): Block[] {
-  const text = readFileSync(path.join(packageRoot(), 'src/docs/run', page), 'utf8')
-  const section = text.split(/^## /m).find(one => one.startsWith(`${heading}\n`)) ?? ''
+  const text = readFileSync(path.join(packageRoot(), 'src/docs', page), 'utf8')
+  const section = text.split(/^##+ /m).find(one => one.startsWith(`${heading}\n`)) ?? ''
   const blocks = [...section.matchAll(/^```sh\n(.*)\n([\s\S]*?)^```/gm)]
   if (blocks.length === 0) throw new Error(`${page} has no commands under ${heading}`)
   return blocks.map(([, where, script = '']) => ({ everywhere: where !== '# on one node', script }))
