@@ -11,9 +11,9 @@ import { activeTwice, downtime } from '../services/history.ts'
 import { Coordinators } from './coordinators.ts'
 import type { Open, Scenario } from './scenario.ts'
 
-const page = 'run/replace-corosync.md'
+const page = 'install.md'
 
-/** Follows src/docs/run/replace-corosync.md on real Pacemaker. */
+/** Follows "Replace only corosync" in src/docs/install.md on real Pacemaker. */
 export const replacements: readonly Scenario[] = [
   {
     name: 'replace_whole',
@@ -92,7 +92,7 @@ async function onPacemaker(open: Open, steps: (c: Cluster, dcs: Coordinators) =>
 }
 
 async function toMuster(c: Cluster, hosts: readonly Host[] = c.hosts): Promise<string> {
-  const remark = await unnoticed(c, 'To Muster', hosts)
+  const remark = await unnoticed(c, 'From corosync to Muster', hosts)
   for (const host of hosts) await runs(c, host, 'node')
   const units = ['corosync', 'pacemaker', 'corosync-qdevice'].map(name => `${name}.service`)
   const verified = await c.last.run('systemd-analyze', 'verify', '--man=no', ...units)

@@ -45,7 +45,7 @@ async function run(lab: Guests): Promise<undefined> {
     await expectBoth(lab, stack)
     lab.expect(`the change to ${stack} restarts nothing`, (await lab.on(2, startedAt)) === before)
   }
-  await undisturbed('Muster', () => follow(lab, blocksOf('run/takeover.md', 'To Muster'), nodes))
+  await undisturbed('Muster', () => follow(lab, blocksOf('install.md', 'From Pacemaker to Muster'), nodes))
   // The image has no crmsh, for which this installs a stand-in unit.
   await lab.each('touch /usr/sbin/crm; muster tools install; systemctl is-active pacemaker', nodes)
 
@@ -63,7 +63,7 @@ async function run(lab: Guests): Promise<undefined> {
     await lab.prints(guest, 'systemctl stop pacemaker || systemctl is-active pacemaker', /^active$/m)
   await expectBoth(lab, 'Muster')
 
-  const back = blocksOf('run/takeover.md', 'Back to Pacemaker')
+  const back = blocksOf('install.md', 'Back to Pacemaker')
   await undisturbed('Pacemaker', async () => {
     await follow(lab, back.slice(0, -1), nodes)
     await lab.prints(1, 'crm_mon -1', /Online: \[ g1 g2 \].*cheap[^\n]*Started g2/s)
@@ -73,5 +73,5 @@ async function run(lab: Guests): Promise<undefined> {
   lab.expect('g1 was never reset', !byMessage.test(lab.read('1/console')))
 }
 
-/** Runs src/docs/run/takeover.md on a pair with sbd and a quorum device. */
+/** Runs "Take over from Pacemaker" in src/docs/install.md on a pair with sbd and a quorum device. */
 export const takeover: Scenario = { name: 'takeover', guests: 3, run }

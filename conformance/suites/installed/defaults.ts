@@ -10,7 +10,7 @@ import { logs, prints } from './expectations.ts'
 
 const units = ['muster', 'muster-ticket'].map(name => path.join(packageRoot(), `src/install/${name}.service`))
 
-/** Checks what src/docs/run/install.md says of a node without flags. */
+/** Checks what src/docs/install.md says of a node without flags. */
 export const defaults: readonly Scenario[] = [
   {
     name: 'defaults',

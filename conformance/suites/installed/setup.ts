@@ -8,7 +8,7 @@ import { prints, undisturbed } from './expectations.ts'
 
 const conf = '/etc/corosync/corosync.conf'
 
-/** Checks src/docs/run/install.md and nodes.md: the hosts start empty, and get only what `muster setup` writes and prints. */
+/** Checks src/docs/install.md and nodes.md: the hosts start empty, and get only what `muster setup` writes and prints. */
 export const setups: readonly Scenario[] = [
   {
     name: 'setup',

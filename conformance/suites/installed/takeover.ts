@@ -25,19 +25,19 @@ const services: Configuration = withWitness(
   1,
 )
 
-/** Runs the commands of takeover.md on a real Pacemaker cluster, and calls `unchanged` after the takeover and after the return. */
+/** Runs the commands of install.md on a real Pacemaker cluster, and calls `unchanged` after the takeover and after the return. */
 async function thereAndBack(c: Cluster, before: Cluster, unchanged: () => Promise<void>): Promise<void> {
   for (const host of c.hosts) installPackage(host, packageRoot())
   // Two resource managers on one machine would each start everything.
   await prints(c, c.first, 'timeout 60 muster node run; echo $?', /EADDRINUSE.*\n1$/)
-  const printed = await follow(c, blocksOf('run/takeover.md', 'To Muster'))
+  const printed = await follow(c, blocksOf('install.md', 'From Pacemaker to Muster'))
   const actions = new Set(printed.match(/\* (Start|Stop|Move|Restart|Recover|Promote|Demote|Fence) +\w+/g))
   c.expect(`only the fence device is started: ${[...actions]}`, /^\* Start +power$/.test([...actions].join()))
   await c.idle()
   await unchanged()
   await c.first.shell('muster resource meta power priority=7 --wait')
 
-  const back = blocksOf('run/takeover.md', 'Back to Pacemaker')
+  const back = blocksOf('install.md', 'Back to Pacemaker')
   await follow(c, back.slice(0, -1))
   await before.idle()
   await follow(c, back.slice(-1))
