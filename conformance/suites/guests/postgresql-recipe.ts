@@ -73,7 +73,7 @@ export async function formCluster(lab: Guests, version: string): Promise<void> {
   await lab.each(start)
   await untilOnline(lab)
 
-  const [device = ''] = chapter('Fencing').blocks('sh', 1)
+  const [device = ''] = new Section('fencing.md', 'Add a fence device').blocks('sh', 1)
   for (const id of lab.ids) await lab.on(1, device.replaceAll('g1', `g${id}`).replace('113.1', `113.${id}`))
   for (const id of lab.ids) {
     await lab.on((id % lab.ids.length) + 1, `${section.quotes('muster fence reboot')} g${id}`)
