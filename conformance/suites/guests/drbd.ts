@@ -209,7 +209,7 @@ function lastNode(lab: Guests): Promise<string> {
     await lab.act('boot', 2)
     const status = 'muster resource status'
     await lab.prints(2, status, /^(?!.*are recovered after).*wait_for_all.*muster quorum expected 1/s)
-    const [quorum, confirm] = blocksOf('run/nodes.md', 'The last node of a pair').map(one =>
+    const [quorum, confirm] = blocksOf('nodes.md', 'The last node of a pair').map(one =>
       one.script.replace('beta', 'g1'),
     )
     await lab.on(2, quorum as string)

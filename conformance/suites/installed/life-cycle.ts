@@ -8,7 +8,7 @@ import { emptyHosts, nodeOf, setUp } from './setup.ts'
 const backUp = 'muster cib export --no-status > /run/lab/backup.xml'
 const restore = 'muster cib replace /run/lab/backup.xml --force'
 
-/** Checks the procedures of src/docs/run/life-cycle.md. */
+/** Checks the procedures to restore, rename and replace nodes in src/docs/nodes.md. */
 export const lifeCycles: readonly Scenario[] = [
   {
     name: 'restore',
