@@ -99,9 +99,9 @@ async function follow(lab: Guests, steps: readonly Step[], node: number, other: 
 
 /** The primary begins on g1, and each upgrade of its node moves it on: to a node of the old release, and then to one of the new. */
 async function upgrade(lab: Guests): Promise<string> {
-  const [leave = [], replace = []] = new Section('guide/daily-work.md', 'Upgrade Muster').blocks('sh', 2).map(stepsOf)
+  const [leave = [], replace = []] = new Section('operate.md', 'Upgrade Muster').blocks('sh', 2).map(stepsOf)
   const [reference] = new Section('run/upgrade.md', 'One node at a time').blocks('text', 1).map(stepsOf)
-  lab.expect('the guide and the reference have the same steps', isDeepStrictEqual(replace, reference))
+  lab.expect('both pages have the same steps', isDeepStrictEqual(replace, reference))
 
   const file = await previousPackage()
   const [, previous = ''] = path.basename(file).split('_')
