@@ -1,4 +1,4 @@
-/// Each of these models breaks one assumption of src/docs/run/assumptions.md, and ends in the violation of a guarantee.
+/// Each of these models breaks one assumption of src/docs/guarantees.md, and ends in the violation of a guarantee.
 
 use policy/ocf: taskStop
 use policy/cib: Operation

@@ -1,4 +1,4 @@
-/// Environments that break an assumption of src/docs/run/assumptions.md.
+/// Environments that break an assumption of src/docs/guarantees.md.
 
 use cluster/models/ordinary-day: ChangedBack
 use cluster/models/world: Trials

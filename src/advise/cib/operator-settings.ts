@@ -1,4 +1,4 @@
-/* The settings of a CIB that `src/docs/run/assumptions.md` leaves to the operator. They are legitimate, so they fail no check, but its verdict names them. */
+/* The settings of a CIB that `src/docs/guarantees.md` leaves to the operator. They are legitimate, so they fail no check, but its verdict names them. */
 import { readBoolean } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { descendants } from '../../policy/support/limitation.ts'

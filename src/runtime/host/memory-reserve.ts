@@ -10,7 +10,7 @@ export interface MemoryReserve {
   readonly release: (bytes: number) => void
 }
 
-/** A record takes a page, so this is enough for 128. */
+/** A record takes a page, so this is enough for 128, or for a failover of some dozens of resources. */
 const reserveBytes = 512 * 2 ** 10
 const reserves = new Map<string, MemoryReserve>()
 

@@ -10,12 +10,13 @@ import { hasLeaderSince, type ProcessState, processState } from './process-ident
 /**
  * Agents outlive a node that is killed. If its next incarnation probed during a start, it would find the resource stopped, and the
  * cluster would start it elsewhere as well. So each action is recorded before its agent starts, and its process as soon as that is known.
- * An action that changes a role also leaves its exit status (see `keeper.ts`).
+ * An action that changes a role also leaves its exit status (see `keeper.ts`). If that is missing or is not 0, the action counts as
+ * failed, because the service may still complete it. The next probe then reports a failure, whatever it finds.
  */
 export interface InFlight {
   /** The actions whose end no earlier incarnation has seen. */
   readonly orphans: readonly Orphan[]
-  /** Throws if the action needs a record, and that cannot be written. `timeout` is in milliseconds. */
+  /** Throws if the action needs a record, and that cannot be written: a successor could miss it. `timeout` is in milliseconds. */
   readonly record: (program: string, resource: string, task: string, timeout: number) => ActionRecord
 }
 

@@ -1,6 +1,7 @@
 /*
  * The files beside the durable state, from which a daemon's successor learns what it inherits (see `spec/cluster/inheritance.mu`). All follow
  * one rule: a record is in memory-backed storage at once, and reaches the state folder in the background, however long that takes.
+ * If the state folder is moved aside, the next daemon discards the records in memory, except those of agents that are still running.
  */
 import path from 'node:path'
 import type { RecordedBoot } from '../../../../gen/cluster/inheritance.ts'
