@@ -5,7 +5,7 @@ import type { Host } from '../../lab/hosts/host.ts'
 import { address, type Configuration, clone, monitor, primitive, roleMonitors } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'
 
-const page = readFileSync(path.join(packageRoot(), 'src/docs/run/storage.md'), 'utf8')
+const page = readFileSync(path.join(packageRoot(), 'src/docs/resources.md'), 'utf8')
 const blocks = page.match(/(?<=^```xml\n)[^`]*/gm) ?? []
 
 /** The configuration of PAF in the manual. */

@@ -216,7 +216,7 @@ function lastNode(lab: Guests): Promise<string> {
     await lab.prints(2, status, /muster fence confirm g1/)
     await lab.on(2, confirm as string)
     await lab.prints(2, 'crm_resource --wait; drbdadm dstate r0', /^Consistent\/DUnknown$/)
-    const [promote, discard, reconnect] = blocksOf('run/storage.md', 'Promote the last copy of DRBD').map(
+    const [promote, discard, reconnect] = blocksOf('resources.md', 'Promote the last copy of DRBD').map(
       one => one.script,
     )
     await lab.on(2, promote as string)

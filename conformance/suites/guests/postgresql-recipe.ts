@@ -1,11 +1,11 @@
-/* Follows "The same cluster with PostgreSQL" in src/docs/guide/resources.md. */
+/* Follows "The same cluster with PostgreSQL" in src/docs/resources.md. */
 import path from 'node:path'
 import { shellWord } from '../../../src/core/shell.ts'
 import { type Guests, imageFolder } from '../../lab/guests/lab.ts'
 import { commandsOf, guestsOf, Section, withOwnValues } from './guide.ts'
 import { expectFenced } from './scenario.ts'
 
-const chapter = (heading: string): Section => new Section('guide/resources.md', heading)
+const chapter = (heading: string): Section => new Section('resources.md', heading)
 
 /** For what depends on several calls of the agent. */
 export const patienceMs = 900_000

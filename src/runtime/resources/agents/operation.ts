@@ -55,7 +55,10 @@ export interface ActionResult {
   readonly output?: string
 }
 
-/** The execution statuses that an executor reports, with the values of `op-status` in a CIB. */
+/**
+ * The execution statuses that an executor reports, with the values of `op-status` in a CIB. With `done`, the return code is the agent's,
+ * mapped to OCF. It is 5 for an agent that is not installed or not executable, 3 if the class lacks the action, and otherwise 1.
+ */
 export const statuses = {
   /** The agent exited normally, and its exit code is the result. */
   done: 0,
