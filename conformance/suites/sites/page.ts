@@ -10,16 +10,17 @@ import type { Scenario } from './scenario.ts'
 import type { Sites } from './sites.ts'
 
 const addresses = ['192.0.2.1', '198.51.100.1', '203.0.113.1']
-const page = addresses.reduce(
-  (text, address, i) => text.replaceAll(address, addressOf(i + 1)),
-  readFileSync(path.join(packageRoot(), 'src/docs/run/two-sites.md'), 'utf8'),
-)
+const example = readFileSync(path.join(packageRoot(), 'src/docs/sites.md'), 'utf8')
+  .split(/^## /m)
+  .find(one => one.startsWith('A complete example with redis\n'))
+if (example === undefined) throw new Error('src/docs/sites.md has no example with redis')
+const page = addresses.reduce((text, address, i) => text.replaceAll(address, addressOf(i + 1)), example)
 const blocks = (language: string, text: string = page): string[] =>
   text.match(new RegExp(`(?<=^\`\`\`${language}\\n)[^\`]*`, 'gm')) ?? []
 
 /** Runs the commands under this heading, each on the hosts of its prompt. */
 async function follow(sites: Sites, heading: string, only?: Host): Promise<void> {
-  const section = page.split(/^## /m).find(one => one.startsWith(heading)) ?? ''
+  const section = page.split(/^### /m).find(one => one.startsWith(heading)) ?? ''
   const lines = blocks('text', section).flatMap(block => block.trim().split('\n'))
   sites.expect(`the page has commands under "${heading}"`, lines.length > 0)
   for (const line of lines) {
@@ -86,7 +87,7 @@ async function play(sites: Sites): Promise<void> {
   }
 }
 
-/** The page "A service at two sites", as it is written. */
+/** The section "A complete example with redis", as it is written. */
 export const documented: Scenario = {
   cib: cibOf(0, {
     resources: blocks('xml').slice(0, 1),
