@@ -47,7 +47,7 @@ test('a missing line removes a satellite only if the text lists nodes, and the o
 })
 
 test('the constraints of the manual are valid text', () => {
-  const page = readFileSync(new URL('../../docs/run/satellites.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../docs/satellites.md', import.meta.url), 'utf8')
   const rules = (page.match(/^location .*/gm) ?? []).flatMap(line =>
     readObjects(line).map(one => one.element.children[0]?.children[0]?.attributes),
   )
