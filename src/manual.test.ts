@@ -10,6 +10,7 @@ const root = path.resolve(import.meta.dirname, '..')
  */
 const budgets: Readonly<Record<string, number>> = {
   'README.md': 1730,
+  'src/docs/applications.md': 2250,
   'src/docs/architecture.md': 3607,
   'src/docs/benchmarks.md': 3817,
   'src/docs/changelog.md': 6686,
@@ -37,7 +38,6 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/reference/specs.md': 3283,
   'src/docs/reference/testing.md': 4631,
   'src/docs/resources.md': 6300,
-  'src/docs/run/applications.md': 2643,
   'src/docs/run/simulation.md': 1292,
   'src/docs/run/upgrade.md': 2665,
   'src/docs/satellites.md': 2300,

@@ -282,7 +282,7 @@ describe('clients of process groups on three nodes', () => {
 
   test('work as in the example of the manual', () => {
     const root = path.resolve(import.meta.dirname, '..', '..')
-    const page = readFileSync(path.join(root, 'src/docs/run/applications.md'), 'utf8')
+    const page = readFileSync(path.join(root, 'src/docs/applications.md'), 'utf8')
     const example = /```js\n(import \{ connectGroup \}[\s\S]*?)```/.exec(page)?.[1] ?? ''
     const env = { ...process.env, MUSTER_SOCKET: socketOf(2) }
     return new Promise<void>((resolve, reject) => {

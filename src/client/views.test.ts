@@ -342,7 +342,7 @@ describe('a group with views on three nodes', () => {
     await a.client.close()
     // The example of the manual.
     const root = path.resolve(import.meta.dirname, '..', '..')
-    const page = readFileSync(path.join(root, 'src/docs/run/applications.md'), 'utf8')
+    const page = readFileSync(path.join(root, 'src/docs/applications.md'), 'utf8')
     const example = /```js\n(import \{ connectViews \}[\s\S]*?)```/.exec(page)?.[1] ?? ''
     const env = { ...process.env, MUSTER_SOCKET: controlPath(run.home(1)) }
     const shown = spawnSync(process.execPath, ['--input-type=module', '-e', example], {

@@ -10,7 +10,7 @@ import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { cibOf } from '../resources/cib.ts'
 import { startNodes } from '../resources/nodes.ts'
 
-const page = readFileSync(path.join(packageRoot(), 'src/docs/run/applications.md'), 'utf8')
+const page = readFileSync(path.join(packageRoot(), 'src/docs/applications.md'), 'utf8')
 const example = /```js\n(import \{ connectViews, listNodes \}[\s\S]*?)```/.exec(page)[1]
 const until = condition => expect.poll(condition, { timeout: 60_000 }).toBe(true)
 
