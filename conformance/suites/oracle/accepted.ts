@@ -3,7 +3,7 @@ import type { Difference } from './pair.ts'
 import { parameterChangedBy } from './scenario.ts'
 
 interface Accepted {
-  /** The name under which src/docs/reference/pacemaker.md gives the reason. */
+  /** The comment above each name says why Muster's behaviour is better. */
   readonly name: string
   readonly covers: (difference: Difference) => boolean
 }
@@ -16,10 +16,13 @@ export function acceptedAs(difference: Difference): string | undefined {
 /** The differences in which Muster's behaviour is intended. Where Pacemaker's log shows the cause, the rule requires that line. */
 export const accepted: readonly Accepted[] = [
   {
+    // Pacemaker stops and starts instances of a clone endlessly, or stays busy for 90 s. Muster reaches a stable placement.
     name: 'Pacemaker does not settle',
     covers: ({ ours, theirs }) => ours.report !== undefined && theirs.report === undefined,
   },
   {
+    // If a probe found a resource active, Pacemaker restarts it instead of reloading it. Pacemaker also records a reload as a
+    // start, and so promotes a promoted instance again. In both cases the dependents restart, and may move. Muster only reloads.
     name: 'Pacemaker restarts resources for a reloadable parameter',
     covers: difference => {
       const { kind, scenario, ours } = difference
@@ -40,6 +43,9 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    // After a resource's history is erased, Pacemaker plans to start that resource, and so restarts the healthy resources that are
+    // ordered after it. If the resource is unmanaged, Pacemaker also stops or demotes colocated ones for a moment. Muster waits for
+    // the probes, and restarts nothing.
     name: 'Pacemaker restarts dependents while it probes again',
     covers: difference =>
       /^(?:refresh|cleanup) of .*: missing (?:stop|demote)$/.test(difference.kind) &&
@@ -47,6 +53,8 @@ export const accepted: readonly Accepted[] = [
       differingActions(difference).every(one => isRestartedDependent(difference, one) || isUndone(difference, one)),
   },
   {
+    // An agent deletes its attribute in `stop`, and sets it again in `start`. If Pacemaker plans between the two, it restarts the
+    // resources whose rules need that attribute. Muster completes the agent's restart first, and leaves them running.
     name: 'Pacemaker restarts a resource whose attribute is missing for a moment',
     covers: difference =>
       /^parameter.*: missing stop$/.test(difference.kind) &&
@@ -56,6 +64,8 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    // If a promoted instance is recovered and its start fails, Pacemaker still has the old result of its monitor, and takes it for
+    // promoted. The demotion finds the instance stopped, and counts as another failure. Muster only stops the instance.
     name: 'Pacemaker demotes an instance whose start has failed',
     covers: difference => {
       const all = differingActions(difference)
@@ -68,6 +78,7 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    // With `on-fail=ignore`, Pacemaker counts a failure unless it is the monitor's first result. Muster counts every failure.
     name: 'Pacemaker does not count the first result of an ignored monitor',
     covers: difference =>
       onlyCounts(difference, (key, ours, theirs) => {
@@ -80,6 +91,8 @@ export const accepted: readonly Accepted[] = [
       }),
   },
   {
+    // Maintenance cancels the monitor, and that erases the success which followed the failure. A resource that has recovered is
+    // then shown as failed or stopped. Muster shows its true state.
     name: 'Pacemaker reports an old failure again in maintenance',
     covers: ({ kind, ours, theirs }) =>
       /^(?:resource maintenance|node maintenance|maintenance-mode): reported role$/.test(kind) &&
@@ -91,6 +104,7 @@ export const accepted: readonly Accepted[] = [
       }),
   },
   {
+    // Pacemaker shows a healthy instance as failed. Muster shows its true state.
     name: 'Pacemaker reports an old failure again after a demotion',
     covers: difference =>
       onlyRoles(difference, 'Unpromoted', 'Unpromoted failed', key => {
@@ -99,6 +113,8 @@ export const accepted: readonly Accepted[] = [
       }),
   },
   {
+    // The likely cause is that Pacemaker records a reload as a start, so that only the cancelled monitor showed the role. Muster
+    // shows the instance as promoted, which it is.
     name: 'Pacemaker reports a reloaded instance as unpromoted in maintenance',
     covers: difference =>
       /maintenance/.test(difference.kind) &&
@@ -112,6 +128,8 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    // The fencing erases a failure with `on-fail=stop`, but Pacemaker leaves the resource stopped, probably because it does not
+    // plan again. Muster starts the resource at once.
     name: 'Pacemaker keeps a resource stopped after the node of its failure is fenced',
     covers: difference =>
       difference.kind === 'node loss: extra start' &&
@@ -125,6 +143,8 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    // If the resource has stopped, Pacemaker's cleanup clears its fail count but not its history, so `on-fail` applies once the
+    // resource is managed again. Muster clears both, probes the resource again, and starts it if it is still stopped.
     name: 'Pacemaker acts on the failure of an unmanaged resource after its cleanup',
     covers: difference =>
       difference.kind === 'manage: missing stop' &&
@@ -138,6 +158,8 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    // `crm_resource --delete-parameter` exits with 105. Muster exits with 0, as Pacemaker 2.1.5 does, so a script can repeat the
+    // command.
     name: 'Pacemaker 3 refuses to delete a value that is not set',
     covers: ({ kind, scenario, ours, theirs }) => {
       const step = scenario.steps.at(-1)
@@ -151,22 +173,28 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    // Pacemaker accepts `--move --node` and adds a preference, which can restart instances. Muster's error suggests `--promoted` or
+    // a ban instead.
     name: 'Muster refuses to move a clone that is active on several nodes',
     covers: difference => isRefused(difference, /^move: exit code 1 instead of 0/, 'is active on several nodes'),
   },
   {
+    // Pacemaker restarts the other instances of a clone, and reports success. Muster names the blocked instance and stops nothing;
+    // `--node` restarts another one.
     name: 'Muster refuses to restart a blocked resource',
     covers: difference =>
       isRefused(difference, /^restart: exit code 1 instead of 0/, 'is blocked on') &&
       [...(difference.theirs.report?.roles.values() ?? [])].some(role => role.endsWith('failed')),
   },
   {
+    // A blocked dependent prevents the stop on both stacks. Muster reports that, and exits with 1.
     name: 'Pacemaker reports success for a restart that stopped nothing',
     covers: difference =>
       isRefused(difference, /^restart: exit code 1 instead of 0/, 'abandoned before it had stopped') &&
       difference.theirs.actions.size === 0,
   },
   {
+    // Pacemaker accepts a change in a minority, where it can be lost when the partitions merge. Muster exits with 106.
     name: 'Muster refuses changes without quorum',
     covers: difference =>
       isRefused(difference, /: exit code 106 instead of 0/, 'has no quorum') && difference.ours.off.length > 1,

@@ -3,7 +3,7 @@ import { isCloned, parameterChangedBy, type Scenario, type Step } from './scenar
 
 /**
  * Whether a play ends before this step, because the stacks may then differ in a way that no rule may accept. `played` has the steps so
- * far, and `latest` is Pacemaker's state. src/docs/reference/pacemaker.md lists these cases.
+ * far, and `latest` is Pacemaker's state. src/docs/pacemaker.md lists these cases.
  */
 export function endsBefore(step: Step, played: Scenario, latest: Observation): boolean {
   return (step.kind === 'manage' && overlooksInstance(latest)) || clearsByInstanceNumber(step, played, latest)

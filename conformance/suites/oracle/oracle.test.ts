@@ -171,13 +171,8 @@ test('shrinking leaves only the steps that the difference needs', async () => {
   expect(await shrink(found, replay, () => false)).toBe(found)
 })
 
-test('the manual gives a reason for exactly the accepted differences', () => {
-  const page = readFileSync(path.join(packageRoot(), 'src/docs/reference/pacemaker.md'), 'utf8')
-  const rows = page.split('## Accepted differences')[1]?.match(/^\| [^|]+/gm) ?? []
-  expect(
-    rows
-      .slice(1)
-      .map(row => row.slice(2).trim())
-      .sort(),
-  ).toEqual(accepted.map(one => one.name).sort())
+test('each accepted difference has a comment with its reason', () => {
+  const source = readFileSync(path.join(packageRoot(), 'conformance/suites/oracle/accepted.ts'), 'utf8')
+  const explained = [...source.matchAll(/^ +\/\/ .*\n +name: '(.*)',$/gm)].map(([, name]) => name)
+  expect(explained).toEqual(accepted.map(one => one.name))
 })

@@ -1,6 +1,10 @@
 /*
  * The differences from crm_simulate 3.0.0 that `policy-random` accepts. Muster stops no more than Pacemaker in any, except what a mandatory
- * constraint or clone-max requires. The manual's page on the scheduler lists the same.
+ * constraint or clone-max requires.
+ *
+ * The suite lets the resources of a random CIB start, and then applies maintenance, unmanaged and disabled resources, bans, standby,
+ * failures, cleanups and new promotion scores. It compares after each step, and shrinks a case that differs. Against crm_simulate 2.1.5,
+ * it draws only the features on which that version agrees with version 3.
  */
 
 import { type Action, promoted } from '../../../gen/policy/state.ts'
@@ -24,6 +28,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   },
   {
     // A mandatory colocation gives both instances INFINITY, and the two schedulers compare different node scores after that.
+    // Each of the instances satisfies the constraints, and neither scheduler demotes one for that.
     name: 'Pacemaker breaks a tie between equal promotion scores in another way',
     recognises: found => {
       const tied = tiedForPromotion(found)
@@ -32,6 +37,8 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   },
   {
     // Both agree once clone-max leaves no surplus.
+    // Pacemaker keeps the instance with the fewest active members. Muster ranks them as both do for a cloned primitive, so it may
+    // count an instance in maintenance, and start no other.
     name: 'Pacemaker takes the active members of an unmanaged cloned group for nodes',
     recognises: (found, folder) => hasUnmanagedSurplusGroup(found) && agrees(found.input, withoutCloneMax, folder),
   },
@@ -48,6 +55,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   },
   {
     // The monitor for the wrong role fails, and the healthy instance is recovered once it is managed again.
+    // Muster leaves the instance alone.
     name: 'Pacemaker changes the monitor of an unmanaged promoted instance without quorum',
     recognises: ({ decision: { work }, lines }) =>
       !work.options.quorate &&
@@ -59,6 +67,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       ),
   },
   {
+    // Muster stops the instance too, but then starts it on another node.
     name: 'Pacemaker 3.0.0 stops an instance of a cloned group that could move',
     recognises: found => !stopsMore(found) && found.lines.some(line => movesClonedGroup(found, line)),
   },
@@ -69,6 +78,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   },
   {
     // The promotion waits for a start that is not in the graph, so it never runs.
+    // Muster therefore sends no notification of it.
     name: 'Pacemaker announces the promotion of an instance that cannot start',
     recognises: found =>
       found.lines.every(
@@ -77,11 +87,13 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   },
   {
     // The actions are the same, and Muster's order is the one that the constraint asks for.
+    // Pacemaker stops a resource while a cloned group that is ordered after it still runs.
     name: 'Pacemaker does not wait for the stop of a cloned group that restarts',
     recognises: found => found.lines.every(line => isAfterRestartOfClonedGroup(found, line)),
   },
   {
     // Pacemaker breaks a mandatory ordering there. It does what Muster does once the ordering names the group.
+    // If the member restarts because of its group, Pacemaker can leave a dependent running. Muster restarts the dependent.
     name: 'Pacemaker does not restart what is ordered after a member of a group',
     recognises: ({ input, ours, lines }, folder) => {
       const found = compareEdited(input, withGroupsAsFirst(input), folder)

@@ -2,7 +2,7 @@ import { hostNames } from '../scenario.ts'
 import { isQuery, type Outcome, switched } from './compare.ts'
 import type { Device, DeviceScenario, Request } from './draw.ts'
 
-/** The reason for which a difference in the calls is accepted. `src/docs/reference/pacemaker.md` has them all. */
+/** The reason for which a difference in the calls is accepted. `src/docs/pacemaker.md` has them all. */
 export function acceptedAs(
   { devices, levels }: DeviceScenario,
   { option }: Request,
