@@ -99,7 +99,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * **A healthy resource is stopped, demoted or moved, and a node is fenced, only if the scheduler would do so given the true state of
  * the machines** (`NoNeedlessDisruption`). `cluster/dry-runs` has the second half of the guarantee.
  *
- * src/docs/run/assumptions.md has the assumptions. The terms mean the following:
+ * src/docs/guarantees.md has the assumptions. The terms mean the following:
  *
  * - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
  * fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.

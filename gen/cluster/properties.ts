@@ -69,7 +69,7 @@ import { type Ring, RingShape } from '../totem/types.ts'
  * The guarantees of a cluster, stated over the real state of its machines rather than its nodes' beliefs. Models, the simulation and
  * `muster conform` check these monitors. The environment that simulates or observes the machines emits the signals.
  *
- * src/docs/run/assumptions.md lists the assumptions, each with a model that fails without it. Tickets add these:
+ * src/docs/guarantees.md lists the assumptions, and each has a model that fails without it. Tickets add these:
  *
  * - Across sites: clocks drift by at most a twelfth. A site that loses a ticket involuntarily stops or fences the dependent resources
  * within the sum of its timeouts. That takes a running daemon on each of their machines or a quorate partition that can fence them,

@@ -142,7 +142,7 @@ import {
  * - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
  * - A node gives up a Recovery that waits for a new message of the ring, where corosync waits until it fails to receive.
  * - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
- * (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
+ * (src/docs/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
  * but predates its ring. For the same reason, a node whose Recovery is interrupted drops accusations that the sender has dropped.
  */
 
