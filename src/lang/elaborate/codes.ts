@@ -43,7 +43,8 @@ export const meaningCodes: Readonly<Record<string, CodeText>> = {
   },
   MU025: {
     title: 'ambiguous name',
-    explanation: 'The same case in two enums, or the same field in two machines of a node: qualify the name.',
+    explanation:
+      'The same case in two enums, the same field in two machines of a node, or a declaration with a built-in name such as `up` or `paused`: qualify the name, or rename the declaration.',
     wrong: 'type A = Off | On\ntype B = Off | Dim\nfn f(x: int): bool = Off == Off',
     right: 'type A = Off | On\ntype B = Off | Dim\nfn f(x: A): bool = x == Off',
   },

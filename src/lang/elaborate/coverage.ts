@@ -2,6 +2,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Ident, MachineDecl, MachinePart, MonitorDecl } from '../tree.ts'
 import type { THandler, TIgnore } from '../typed.ts'
 import { didYouMean, type MachineScope, nameHint, report, type Scope, warn } from './context.ts'
+import { refuseHiding } from './hidden-names.ts'
 import { recordNamed } from './names.ts'
 import { scopeAt } from './parts.ts'
 import { firstAt } from './repeats.ts'
@@ -81,6 +82,7 @@ function inputsOf(
   for (const ident of ignores.flatMap(part => part.inputs)) {
     const timer = machine.timers.get(inputName(scope, ident))
     const record = timer ? undefined : recordNamed(scopeAt(scope, ident.span).module, ident.text)
+    if (ident.text === 'any' && scope.machine?.timers.has('any')) refuseHiding(scope, ident, 'a timer')
     if (ident.text === 'any' || shapes.has(inputName(scope, ident))) continue
     if (timer) shapes.set(timer.shape.name, { input: 'timer', shape: timer.shape })
     else if (record?.sort === 'message' || record?.sort === 'signal')

@@ -1,3 +1,4 @@
+import { assertsOf } from '../asserts.ts'
 import type { Expr, ModelPart } from '../tree.ts'
 import type { TModel } from '../typed.ts'
 import { excerpt, report, type Scope } from './context.ts'
@@ -23,7 +24,7 @@ export function deadlockOf(
 export function refuseClashes(scope: Scope, model: TModel, span: Expr['span']): void {
   if (model.begins && model.world.initially)
     report(scope, 'MU070', span, '`begins` follows one run, so it cannot be combined with `initially`')
-  if (model.deadlock && model.properties.some(one => one.name === 'deadlock'))
+  if (model.deadlock && [...model.properties.map(one => one.name), ...assertsOf(model.monitors)].includes('deadlock'))
     report(scope, 'MU021', span, '`no deadlock` declares the property `deadlock`', 'rename the other one')
   for (const { machines } of new Set(model.groups.map(one => one.stack)))
     for (const machine of machines)

@@ -5,6 +5,7 @@ import type { Expr, Ident, QuantRange, Source } from '../tree.ts'
 import type { Slot, TExpr, TGenerator, TRange, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { bind, didYouMean, failed, report, type Scope } from './context.ts'
+import { refuseHiddenAggregate } from './hidden-names.ts'
 import { mismatchHint } from './hints.ts'
 import { binaryExpr, indexExpr, isExpr, unaryExpr, withExpr } from './operators.ts'
 import { sortKey } from './ordered.ts'
@@ -137,7 +138,10 @@ function aggregateCall(scope: Scope, expr: ExprOfKind<'aggregate'>): TExpr {
   const { span } = expr
   const made = generated(scope, expr.gen, inner => infer(inner, expr.item))
   const list: TExpr = { kind: 'listOf', item: made.item, gen: made.gen, type: listOf(made.item.type), span }
-  if (isBuiltin(expr.name.text)) return callBuiltin(scope, expr.name, [list], span)
+  if (isBuiltin(expr.name.text)) {
+    refuseHiddenAggregate(scope, expr.name)
+    return callBuiltin(scope, expr.name, [list], span)
+  }
   const { text: name } = expr.name
   report(
     scope,

@@ -11,6 +11,7 @@ import {
   type TWorld,
 } from '../typed.ts'
 import { didYouMean, report, type Scope } from './context.ts'
+import { refuseHiding } from './hidden-names.ts'
 import { recordNamed } from './names.ts'
 
 type Where = Pick<Scope, 'program' | 'module'>
@@ -25,6 +26,7 @@ export function fairOf(
   const causes = fairNamesOf(groups, world)
   return words.flatMap((word): TFair[] => {
     const kind = fairKinds.find(one => one === word.text)
+    if (kind && causes.some(one => one.word === kind)) refuseHiding(where, word, 'a timer')
     if (kind) return [{ strength, what: kind }]
     const declared = recordNamed(where.module, word.text)?.shape.name
     const spelt = causes.filter(one =>

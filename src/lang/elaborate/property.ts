@@ -3,11 +3,13 @@ import type { Expr, PropertyDecl } from '../tree.ts'
 import type { TExpr, TProperty } from '../typed.ts'
 import { excerpt, report, type Scope } from './context.ts'
 import { bindRanges, exprOf } from './expr.ts'
+import { refuseFindingName } from './hidden-names.ts'
 import { qualifyFields } from './monitor-reads.ts'
 import { sourceOf } from './repeats.ts'
 import { bool, duration } from './types.ts'
 
 export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
+  refuseFindingName(scope, part.name)
   const { ranges, scope: inner } = bindRanges(scope, part.each ?? [])
   const closed = (within: Scope, expr: Expr, what: string): TExpr => {
     const body = exprOf(within, expr, bool, what)

@@ -8,6 +8,7 @@ import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { didYouMean, failed, nameHint, report, type Scope } from './context.ts'
 import { effectMonitors, effectsExpr } from './effects.ts'
 import { exprOf, infer } from './expr.ts'
+import { refuseHiddenCall, refuseHiddenConstant, refuseHiddenRecord, refuseHiddenVariant } from './hidden-names.ts'
 import { fieldsHint, monitorHint, scopeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
 import { qualifyFields } from './monitor-reads.ts'
@@ -33,8 +34,14 @@ export function nameExpr(scope: Scope, name: Ident): TExpr {
     machine?.read.add(variable)
     return { kind: 'field', name: variable, type: field, span }
   }
-  if (name.text === 'self' && machine && !machine.monitor) return { kind: 'self', type: nodeId, span }
-  if (name.text === 'phase' && machine?.phase) return { kind: 'phase', type: machine.phase, span }
+  if (name.text === 'self' && machine && !machine.monitor) {
+    refuseHiddenConstant(scope, name)
+    return { kind: 'self', type: nodeId, span }
+  }
+  if (name.text === 'phase' && machine?.phase) {
+    refuseHiddenConstant(scope, name)
+    return { kind: 'phase', type: machine.phase, span }
+  }
   const constant = scope.module.consts.get(name.text)
   if (constant) {
     scope.module.used.add(name.text)
@@ -66,6 +73,7 @@ export function nameExpr(scope: Scope, name: Ident): TExpr {
 
 /** `None`, `Some(x)`, a case, a phase, a record, a message or a signal. */
 export function upperExpr(scope: Scope, name: Ident, args: readonly Arg[], span: Expr['span'], wanted?: Type): TExpr {
+  if (name.text === 'None' || name.text === 'Some') refuseHiddenVariant(scope, name, wanted)
   if (name.text === 'None' && args.length === 0) {
     if (wanted?.kind === 'option') return { kind: 'none', type: wanted, span }
     if (wanted && isUnknown(wanted)) return failed(span)
@@ -219,6 +227,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
     (inner?.kind === 'name' || inner?.kind === 'call') && scope.machine?.timers.get(memberName(scope, inner.name))
   if ((name.text === 'armed' || name.text === 'left') && timer && args.length === 1) {
     const params = argsInOrder(scope, name, timer.shape.fields, inner?.kind === 'call' ? inner.args : [], span)
+    refuseHiddenCall(scope, name, inner)
     if (name.text === 'left') refuseLeftOf(scope, timer, span)
     return { kind: name.text, timer: timer.shape, args: params, type: name.text === 'armed' ? bool : duration, span }
   }
@@ -301,6 +310,7 @@ function monitorNamed(scope: Scope, name: Ident): TMachine | undefined {
 export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TExpr {
   const { name, span } = expr
   if (expr.base.kind === 'name' && expr.base.name.text === 'config' && scope.machine && !scope.locals.has('config')) {
+    refuseHiddenRecord(scope, expr.base.name, name)
     const setting = named(scope, scope.machine.settings, name)?.name ?? name.text
     const type = scope.machine.config.get(setting)
     if (!type)

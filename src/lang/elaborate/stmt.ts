@@ -5,6 +5,7 @@ import type { RoutineCall, TBlock, TExpr, TStmt, TTimer, TValue, Type } from '..
 import { choiceExpr } from './choice.ts'
 import { bind, didYouMean, excerpt, failed, type Local, report, type Scope, warn } from './context.ts'
 import { bindElements, exprOf, infer, sourceExpr } from './expr.ts'
+import { refuseFindingName } from './hidden-names.ts'
 import { writeHint } from './hints.ts'
 import { resolveType } from './names.ts'
 import { elaboratePattern, exhaustive } from './patterns.ts'
@@ -235,6 +236,7 @@ function effect(scope: Scope, stmt: EffectStmt, site: SiteOf): TStmt {
     case 'assert': {
       if (!machine?.monitor)
         report(scope, 'MU042', span, 'monitors assert; a machine has guards, and a model has properties')
+      refuseFindingName(scope, stmt.name)
       const condition = exprOf(scope, stmt.condition, bool, 'the assertion')
       return { kind: 'assert', site: site('assert', stmt.condition) ?? 0, name: stmt.name.text, condition, span }
     }

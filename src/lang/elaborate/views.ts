@@ -2,6 +2,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Expr, Ident } from '../tree.ts'
 import type { TExpr, TMachine, Type } from '../typed.ts'
 import { didYouMean, failed, report, type Scope } from './context.ts'
+import { refuseHiddenMember, refuseHiding } from './hidden-names.ts'
 import { declaredAs, named } from './source-names.ts'
 import { bool, listOf, nodeId, setOf, show } from './types.ts'
 
@@ -16,7 +17,10 @@ export function groupNamed(scope: Scope, name: Ident): TExpr | undefined {
   if (!model) return undefined
   const { span } = name
   const word = name.text
-  if (word === 'healed' && !scope.configuring) return { kind: 'healed', type: bool, span }
+  if (word === 'healed' && !scope.configuring) {
+    if (model.groups.has(word)) refuseHiding(scope, name, 'a group of nodes')
+    return { kind: 'healed', type: bool, span }
+  }
   const machines = word === 'nodes' || word === 'alive' ? model.common : model.groups.get(word)
   if (!machines || (word === 'alive' && scope.configuring)) return undefined
   if (scope.configuring) return { kind: 'group', group: word, type: setOf(nodeId), span }
@@ -38,6 +42,7 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
   const own = base.type.named && only !== undefined && ofEveryNode.includes(name.text)
   const field = own ? partOf(scope, only, base, name, span) : undefined
   if (field) return field
+  if (ofEveryNode.includes(name.text)) refuseHiddenMember(scope, machines, name)
   if (name.text === 'id') return { kind: 'viewId', base, type: nodeId, span }
   if (name.text === 'up') return { kind: 'viewUp', base, type: bool, span }
   if (name.text === 'paused') return { kind: 'viewPaused', base, type: bool, span }
@@ -92,6 +97,7 @@ export function nodeWithId(scope: Scope, id: TExpr, member: Ident): TExpr | unde
     machine === member.text || partOf(scope, machine, id, member, id.span) !== undefined
   const machines = candidates.find(one => one.some(has))?.filter(has) ?? candidates[0]
   if (!machines) return undefined
+  if (ofEveryNode.includes(member.text)) refuseHiddenMember(scope, candidates.flat(), member)
   const needed = ofEveryNode.includes(member.text) ? [] : machines
   return { kind: 'viewOf', id, type: { kind: 'view', machines: needed }, span: id.span }
 }
