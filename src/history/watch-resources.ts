@@ -11,6 +11,7 @@ import type {
   RunAgent,
 } from '../../gen/cluster/messages.ts'
 import { type AgentResult, failed, type Job } from '../../gen/cluster/outcomes.ts'
+import { type RecordedRole, roleAfter } from '../../gen/cluster/recorded-roles.ts'
 import type { Cib, History } from '../../gen/policy/cib.ts'
 import { isSatellite } from '../../gen/policy/unpack/nodes.ts'
 import { tags } from '../../gen/tags.ts'
@@ -35,18 +36,22 @@ interface Placement extends Instance {
   pending?: Entry<'action'> | undefined
 }
 
-/** The role while an action runs, and after its success. */
-const effects: Readonly<Record<string, readonly [during: Role | undefined, after: Role | undefined]>> = {
-  start: ['starting', 'started'],
-  stop: ['stopping', 'stopped'],
-  promote: [undefined, 'promoted'],
-  demote: ['started', 'started'],
-  migrate_to: [undefined, undefined],
-  migrate_from: ['starting', 'started'],
-  reload: [undefined, undefined],
-  'reload-agent': [undefined, undefined],
+/** The actions, each with the role while it runs. */
+const rolesDuring: Readonly<Record<string, Role | undefined>> = {
+  start: 'starting',
+  stop: 'stopping',
+  promote: undefined,
+  demote: 'started',
+  migrate_to: undefined,
+  migrate_from: 'starting',
+  reload: undefined,
+  'reload-agent': undefined,
 }
-const rolesFound: Readonly<Record<number, Role>> = { 0: 'started', 7: 'stopped', 8: 'promoted' }
+const roles: Readonly<Partial<Record<RecordedRole, Role>>> = {
+  Inactive: 'stopped',
+  Unpromoted: 'started',
+  Promoted: 'promoted',
+}
 
 /** Follows the CIB, the decisions, the actions and the roles. A node's own trace is the first source, and its reports to the ring the second. */
 export function watchResources(journal: Journal, found: (resource: Omit<Resource, 'recording'>) => void): Watcher {
@@ -97,15 +102,16 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
 
   function ended(step: Step, node: NodeId, job: Job, ending: AgentResult): void {
     const isMonitor = job.task === 'monitor' || job.task === 'asyncmon'
-    if (ending.status === statuses.cancelled || !(isMonitor || Object.hasOwn(effects, job.task))) return
+    if (ending.status === statuses.cancelled || !(isMonitor || Object.hasOwn(rolesDuring, job.task))) return
     const placement = placementOf(node, job)
     const code = undegraded(ending.code)
     const isAbsent = job.task === 'monitor' && job.interval === 0 && code === codes.notInstalled
+    const role = roles[roleAfter(job.task, ending.status, ending.code)]
     const isFailure = !isAbsent && failed(job, ending)
     if (isMonitor && !isFailure) {
       // A probe without its agent cannot contradict what this daemon has seen.
       if (placement.pending || (isAbsent && (placement.seenAt ?? 0) > (begunAt.get(node) ?? Infinity))) return
-      setRole(step, node, placement, isAbsent ? 'stopped' : rolesFound[code], 'found')
+      setRole(step, node, placement, isAbsent ? 'stopped' : role, 'found')
       placement.checks?.push(step.time)
       return
     }
@@ -116,8 +122,8 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     Object.assign(action, { until: step.time, result: isFailure ? 'failed' : 'done', text, ...found })
     if (isOwn) placement.pending = undefined
     if (!isFailure && job.task === 'start') decisions.carriedOut(job.name)
-    setRole(step, node, placement, isFailure ? 'failed' : effects[job.task]?.[1], 'action')
-    if (!isFailure && effects[job.task]?.[1]) placement.checks?.push(step.time)
+    setRole(step, node, placement, isFailure ? 'failed' : role, 'action')
+    if (!isFailure && role) placement.checks?.push(step.time)
   }
 
   const resultKey = (node: NodeId, job: Job, ending: AgentResult): string =>
@@ -168,10 +174,10 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     },
     signals: {
       [tags.RunAgent]: (step, { job }: RunAgent) => {
-        if (!Object.hasOwn(effects, job.task)) return
+        if (!Object.hasOwn(rolesDuring, job.task)) return
         const placement = placementOf(step.node.self, job)
         placement.pending = addAction(step, step.node.self, job)
-        setRole(step, step.node.self, placement, effects[job.task]?.[0], 'action')
+        setRole(step, step.node.self, placement, rolesDuring[job.task], 'action')
       },
       DropCall: (step, { job }: DropCall) => {
         const placement = placementOf(step.node.self, job)
@@ -209,8 +215,9 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
 function roleIn({ outcomes }: History): Role | undefined {
   const last = lastAction(outcomes)
   if (!last) return undefined
-  const isPromoted = (last.task === 'promote' && last.code === codes.ok) || rolesFound[last.code] === 'promoted'
-  return runs(outcomes) ? (isPromoted ? 'promoted' : 'started') : 'stopped'
+  const role = roles[roleAfter(last.task, last.status, last.code)] ?? 'stopped'
+  // An instance may run although its last action has failed, or has stopped it before a start by hand.
+  return role === 'stopped' && runs(outcomes) ? 'started' : role
 }
 
 function resourcesOf({ resources: { items }, constraints }: Cib): Omit<Resource, 'recording'>[] {

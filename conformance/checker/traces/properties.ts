@@ -1,4 +1,6 @@
+import type { Finished } from '../../../gen/cluster/messages.ts'
 import type { RecordedActivityState } from '../../../gen/cluster/models/evidence.ts'
+import { effectiveExitCode } from '../../../gen/policy/ocf.ts'
 import {
   type AnyMachine,
   Breach,
@@ -303,7 +305,8 @@ class Properties {
 
   /** The traces of 0.7.0 have the messages of applications in clear, and may be checked together with later ones. */
   #comparable(signal: Named): Named {
-    return this.#scope && ['body', 'bodies', 'payload'].some(name => name in signal) ? mask(signal) : signal
+    if (!this.#scope) return signal
+    return ['body', 'bodies', 'payload'].some(name => name in signal) ? mask(signal) : withEffectiveCode(signal)
   }
 
   #checkAll(): Violation | undefined {
@@ -379,6 +382,14 @@ class Properties {
       return this.#nodes.filter(node => this.#stacks.get(node)?.name === group.stack.name)
     return this.#nodes.filter(node => node >= group.first && node < group.first + group.count)
   }
+}
+
+/** A trace is checked by the monitors of its own release, and those up to 0.8.0 do not know the degraded exit codes. */
+export function withEffectiveCode(signal: Named): Named {
+  if (signal.kind !== 'Finished') return signal
+  const { ending } = signal as Finished
+  const code = effectiveExitCode(ending.code)
+  return code === ending.code ? signal : rec({ ...signal, ending: rec({ ...ending, code }) })
 }
 
 export function siteOf({ span, file, text }: TProperty): Site {

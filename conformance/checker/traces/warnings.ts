@@ -2,7 +2,7 @@
 
 import type { Finished } from '../../../gen/cluster/messages.ts'
 import type { RecordedActivityState } from '../../../gen/cluster/models/evidence.ts'
-import { exitPromoted, statusDone } from '../../../gen/policy/ocf.ts'
+import { roleAfter } from '../../../gen/cluster/recorded-roles.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 
 /** Each `text` is a clause, which calls a node `node N`. A `note` is the same fact as `Coverage.notes` has it. */
@@ -61,7 +61,7 @@ export function secondPrimaryBy(
   activity: RecordedActivityState,
 ): SecondPrimary | undefined {
   const { job, ending } = signal as Finished
-  if (job.task !== 'monitor' || ending.status !== statusDone || ending.code !== exitPromoted) return undefined
+  if (job.task !== 'monitor' || roleAfter(job.task, ending.status, ending.code) !== 'Promoted') return undefined
   const [role, most] =
     [...(activity.limits.get(node) ?? activity.latest)].find(([one]) => one.promoted && one.resource === job.name) ?? []
   if (!role || most === undefined) return undefined

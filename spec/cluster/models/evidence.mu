@@ -1,8 +1,7 @@
 /// Checks the guarantees of `cluster/properties` on recorded traces. A trace does not show the machines' real state, so these monitors
 /// infer it from the agents' results.
 
-use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskDemote, taskMonitor, taskNotify, taskPromote,
-  taskStart, taskStop
+use policy/ocf: taskDemote, taskMonitor, taskPromote, taskStart
 use totem/recording: Unrecorded
 use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, placesOf, withinLimit
@@ -12,9 +11,10 @@ use cluster/controller: ReadyToExit
 use cluster/gate/confirmation: ConfirmationDecided
 use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
 use cluster/outcomes: NodeHistory, lastAction
+use cluster/recorded-roles: RecordedRole, isActiveRole, roleAfter
 use cluster/fence-devices: providedBy
 use cluster/fence-levels: Call
-use policy/cib: Cib
+use policy/cib: Cib, OpHistoryEntry
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/remote-executor: RemoteStarted
 
@@ -39,6 +39,9 @@ fn limitsIn(work: SchedulerState): map<Role, int> {
 /// Whether fencing may leave a node running without its storage. Its resources then stay active, and do not count.
 fn mayIsolate(cib: Cib): bool =
   exists r in cib.resources: r.class == "stonith" and providedBy(cib, r) == Some("unfencing")
+
+/// Whether the agent has ended with a code that a working instance may give.
+fn isSuccess(o: OpHistoryEntry): bool = isActiveRole(roleAfter(taskMonitor, o.status, o.code)) and not o.isLastFailure
 
 signal ResumedController(own: NodeHistory, replica: Replica)
 signal ResumedRemoteExecutor
@@ -109,17 +112,17 @@ monitor RecordedActivity {
     crashed := {}
   }
   on Finished(job, ending) at node {
-    when ending.status == statusDone and job.task != taskNotify
-      else "the result shows nothing about the resource's state"
+    let shown = roleAfter(job.task, ending.status, ending.code)
+    when shown not in { NotShown, StillActive } else "the result does not show the resource's role"
     let started = Role(resource: job.name, promoted: false)
     let primary = started with { promoted: true }
-    let role = if job.task == taskPromote or ending.code == exitPromoted then primary else started
+    let role = if shown == Promoted then primary else started
     declaredOff := deactivated(declaredOff, { started, primary }, node)
     presumedEnded := deactivated(presumedEnded, { started, primary }, node)
-    if ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk {
+    if shown == Inactive {
       active := deactivated(active, { started, primary }, node)
       begun := deactivated(begun, { started, primary }, node)
-    } else if ending.code in { exitOk, exitPromoted } {
+    } else {
       active := activated(deactivated(active, { primary }, node), role, node)
       let most = get(limits, node) ?? latest
       when job.task in { taskStart, taskPromote } and role in keys(most)
@@ -218,11 +221,10 @@ monitor RecordedActivity {
     for h in own.histories {
       if lastAction(h.entries) is Some(last)
         and last.task in { taskStart, taskPromote, taskDemote, taskMonitor }
-        and forall o in h.entries:
-          o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure {
+        and forall o in h.entries: isSuccess(o) {
         active := activated(
           active,
-          Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted),
+          Role(resource: h.name, promoted: roleAfter(last.task, last.status, last.code) == Promoted),
           node
         )
       }
@@ -270,7 +272,10 @@ monitor RecordedFencing {
     assert staysAway: node not in keys(survivors) or survivors[node] not in members
   }
   on Finished(job, ending) at node {
-    assert runsNothing: node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }
+    assert runsNothing:
+      node not in keys(survivors)
+        or job.interval == 0
+        or not isActiveRole(roleAfter(job.task, ending.status, ending.code))
   }
   on ReadyToExit at node { assert neverExits: node not in keys(survivors) }
 }

@@ -4,7 +4,7 @@
  */
 import type { FencingOver } from '../../../../gen/cluster/fencer.ts'
 import type { Finished } from '../../../../gen/cluster/messages.ts'
-import { exitOk, exitPromoted, statusDone } from '../../../../gen/policy/ocf.ts'
+import { isActiveRole, roleAfter } from '../../../../gen/cluster/recorded-roles.ts'
 import type { WriteTicket } from '../../../../gen/ticket/messages.ts'
 import type { Stack } from '../../../../src/core/stack.ts'
 import type { TModel, TProgram, TProperty } from '../../../../src/lang/typed.ts'
@@ -33,7 +33,7 @@ interface Evidence {
 
 const activity: Evidence = {
   signal: 'Finished',
-  counts: ({ ending }: Finished) => ending.status === statusDone && [exitOk, exitPromoted].includes(ending.code),
+  counts: ({ job, ending }: Finished) => isActiveRole(roleAfter(job.task, ending.status, ending.code)),
   lack: 'no trace shows a resource that is active',
 }
 const fencing: Evidence = {

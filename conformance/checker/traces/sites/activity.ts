@@ -2,6 +2,7 @@ import type { ControllerState } from '../../../../gen/cluster/controller.ts'
 import type { Announced, Cluster, Finished, RunAgent } from '../../../../gen/cluster/messages.ts'
 import { mayIsolate } from '../../../../gen/cluster/models/evidence.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import { isActiveRole, type RecordedRole, roleAfter } from '../../../../gen/cluster/recorded-roles.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../../src/core/machine.ts'
 import type { Instant } from '../../../../src/trace/instants.ts'
@@ -39,10 +40,6 @@ interface NodeActivity {
   paused: number
 }
 
-const workingCodes = [0, 8, 190, 191]
-const notRunning = 7
-const promotedCodes = [8, 191]
-const showing = ['start', 'promote', 'demote', 'monitor', 'migrate_from', 'reload-agent']
 const maxSpans = 1000
 
 /**
@@ -118,15 +115,15 @@ export class Activity {
     calls.delete(callOf(job))
     if (job.task === 'notify' || job.task === 'compare') return
     if (job.task === 'start') this.#fenced.delete(node)
-    const works = !this.#fenced.has(node) && status === 0 && workingCodes.includes(code) && showing.includes(job.task)
-    const isPromoted = job.task === 'promote' || promotedCodes.includes(code)
+    const shown = roleAfter(job.task, status, code)
+    const works = !this.#fenced.has(node) && isActiveRole(shown)
     for (const promoted of [false, true]) {
       const [role, span] = [roleOf(job, promoted), open.get(roleOf(job, promoted))]
       const dependent = dependentsIn(cib)
         .get(job.name)
         ?.find(one => one.promoted === promoted)
-      const isShown = works && (!promoted || isPromoted)
-      if (dependent) revise(own, job, promoted, status === 0 ? code : undefined)
+      const isShown = works && (!promoted || shown === 'Promoted')
+      if (dependent) revise(own, job, promoted, shown)
       else end(own, role, own.latest.until)
       if (!isShown || !dependent) open.delete(role)
       else if (span && began !== undefined && instantOf(stretch, began).time > span.until.time)
@@ -145,13 +142,14 @@ export class Activity {
   }
 }
 
-/** Applies a result to what the node believes of a role. `code` is absent unless the agent ran to its end. */
-function revise(own: NodeActivity, job: Job, promoted: boolean, code: number | undefined): void {
+/** Applies a result to what the node believes of a role. */
+function revise(own: NodeActivity, job: Job, promoted: boolean, shown: RecordedRole): void {
   const role = roleOf(job, promoted)
   const [earlier, now] = [own.unended.get(role), own.latest.until]
-  if (code === 0 && lowered[job.task]?.includes(promoted)) end(own, role, now, own.open.get(role)?.until)
+  const isOver = shown === 'Inactive' || (promoted && shown === 'Unpromoted')
+  if (isOver && lowered[job.task]?.includes(promoted)) end(own, role, now, own.open.get(role)?.until)
   else if (job.task !== 'monitor') return
-  else if (code === notRunning || (promoted && code === 0)) end(own, role, now)
+  else if (isOver) end(own, role, now)
   // If it is found again after a restart of the daemon, or its probe fails, it has probably been active meanwhile.
   else if (earlier) earlier.believed = own.latest
 }
