@@ -1,9 +1,11 @@
 import { match } from 'ts-pattern'
 import { Breach } from '../../../../src/core/machine.ts'
 import { showIn } from '../../../../src/explore/model/difference.ts'
+import type { TModel } from '../../../../src/lang/typed.ts'
 import { listed } from '../../../../src/report/check-text.ts'
-import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
-import { type Claim, claimsOf, type Subject } from './claims.ts'
+import type { Coverage, Judgement, Outcome, Rejection, RuntimeSummary } from '../judgement.ts'
+import { boundsOf, type Claim, claimsOf, type Subject } from './claims.ts'
+import { earlyTimersIn } from './early-timers.ts'
 import { type Ends, endsOf } from './ends.ts'
 import { isStart, locationOf, receivedIn, rejectionAt, type Step } from './history.ts'
 import { checkLiveness, checkSometimes } from './liveness.ts'
@@ -29,9 +31,14 @@ export function checkHistory(subject: Subject, order: Order, before: Coverage): 
     order: order.by,
     outcomes,
     ...(before.runtime &&
-      order.by !== 'messages' && { runtime: { ...before.runtime, earlyTimers: earlyTimersIn(order) } }),
+      order.by !== 'messages' && { runtime: withEarlyTimers(before.runtime, order, subject.model) }),
     properties: outcomes.filter(one => one.outcome === 'held' || one.outcome === 'violated').map(one => one.name),
-    notes: [...before.notes, ...notesOn(subject, order), ...unconfirmedSignals(subject)],
+    notes: [
+      ...before.notes,
+      ...notesOn(subject, order),
+      ...boundsLeft(subject, order, ends),
+      ...unconfirmedSignals(subject),
+    ],
   }
   const [earliest] = found
     .flatMap(({ rejection }) => (rejection ? [{ rejection, events: stepsBefore(rejection, order) }] : []))
@@ -55,17 +62,19 @@ function stepsBefore({ file, line }: Rejection, { steps }: Order): number {
   return steps.findIndex(step => step.line === line && step.file === file)
 }
 
-/** Counts the timers that fired between the sending of a message and its arrival. */
-function earlyTimersIn({ steps, causes, stamp }: Order): number {
-  let [count, firstSend] = [0, Infinity]
-  const arrivals = [...causes].sort(([a], [b]) => stamp(a) - stamp(b))
-  for (const step of steps.toReversed()) {
-    if (typeof step.action === 'string' || step.action.input.kind !== 'timer') continue
-    for (let last = arrivals.at(-1); last && stamp(last[0]) > stamp(step); last = arrivals.at(-1))
-      firstSend = Math.min(firstSend, stamp((arrivals.pop() as [Step, Step])[1]))
-    if (firstSend < stamp(step)) count++
-  }
-  return count
+function withEarlyTimers(runtime: RuntimeSummary, order: Order, model: TModel): RuntimeSummary {
+  const { count, permitted } = earlyTimersIn(order, model)
+  return { ...runtime, earlyTimers: count, assumptions: { ...runtime.assumptions, earlyTimers: permitted } }
+}
+
+/** A run may leave the bounds of its model, but no search has then checked the states that it reaches. */
+function boundsLeft(subject: Subject, order: Order, ends: Ends): string[] {
+  return boundsOf(subject).flatMap(claim => {
+    const { outcome, detail, rejection } = findingOf(claim, subject, order, ends)
+    const beyond = `${claim.model.name} beyond its bound ${claim.name}`
+    if (rejection) return `${beyond}, which the run leaves at ${locationOf(rejection)}`
+    return outcome === 'held' ? [] : `${beyond}, which the run may leave (${detail})`
+  })
 }
 
 function findingOf(claim: Claim, subject: Subject, order: Order, ends: Ends): Finding {

@@ -46,8 +46,7 @@ export function claimsOf(subject: Subject): Claim[] {
     .filter(one => !alone && one !== model && stacks(one) === stacks(model))
     .map(one => ({ one, notBinding: whyNotBinding(one, subject) }))
     .sort((a, b) => Number(a.notBinding !== undefined) - Number(b.notBinding !== undefined))
-  const senders = new Set([...history.values()].flat().flatMap(step => receivedIn(step)?.from ?? []))
-  const untraced = [...senders].filter(node => !history.has(node)).sort((a, b) => a - b)
+  const untraced = untracedIn(history)
   const claims = new Map<string, Claim>()
   for (const { one, notBinding } of [{ one: model, notBinding: undefined }, ...others])
     for (const claim of claimsIn(settingOf(one, subject, untraced), notBinding)) {
@@ -56,6 +55,21 @@ export function claimsOf(subject: Subject): Claim[] {
       if (!claims.has(id)) claims.set(id, claim)
     }
   return [...claims.values()]
+}
+
+/** The `within` bounds of the run's model, each as an invariant. */
+export function boundsOf(subject: Subject): Claim[] {
+  const { bounds, file, span } = subject.model
+  if (bounds.length === 0) return []
+  const setting = settingOf(subject.model, subject, untracedIn(subject.history))
+  return bounds.map(({ name, condition }) =>
+    ofProperty({ name, condition, temporal: 'always', severity: 'note', text: name, doc: [], file, span }, setting),
+  )
+}
+
+function untracedIn(history: History): NodeId[] {
+  const senders = new Set([...history.values()].flat().flatMap(step => receivedIn(step)?.from ?? []))
+  return [...senders].filter(node => !history.has(node)).sort((a, b) => a - b)
 }
 
 /** Another model applies to a run if it has the same nodes and allows every kind of behaviour that the run's model allows. */
@@ -73,14 +87,15 @@ function whyNotBinding(other: TModel, { model, program, machineOf }: Subject): s
   return covers ? undefined : `the world of ${other.name} allows less than that of ${model.name}`
 }
 
-function behavioursOf({ faults, lossy, duplicating, timersEarly, transport, clocks, operators }: TWorld): string[] {
+function behavioursOf(world: TWorld): string[] {
+  const { faults, lossy, duplicating, timersEarly, transport, clocks, operators, oneOrder } = world
   const budgets = Object.entries({ ...faults, lossy, duplicating, timersEarly }).concat(
     operators.map(one => [one.signal.name, one.most]),
   )
   const kinds = budgets.flatMap(([name, most]) =>
     most > 0 ? [name, ...(most === Infinity ? [`any ${name}`] : [])] : [],
   )
-  return [transport, clocks ? 'timed' : 'untimed', ...kinds]
+  return [transport, clocks ? 'timed' : 'untimed', ...(oneOrder ? [] : ['any order']), ...kinds]
 }
 
 interface Setting {

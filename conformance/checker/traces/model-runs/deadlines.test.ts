@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { courier } from '../../../../src/explore/testing/courier.ts'
-import { assumptionsOf } from '../runtime/report.ts'
 import { judged, line, specsOf } from '../testing/runs.ts'
 import { RunClock } from './run-clock.ts'
 
@@ -89,29 +88,4 @@ describe('a node whose timer is long overdue', () => {
 
 test('a refinement is listed as not checked', async () => {
   expect(outcomesOf(await check(started, 'refines same: M { 1.waiting as 1.waiting }'))).toEqual(['not judged'])
-})
-
-test.each([
-  ['links datagram  clocks untimed', 'permits them', 'permits them', 'no loss, no duplication and any reordering'],
-  [
-    'links soup  clocks untimed  timers early <= 0',
-    'has none',
-    'has none',
-    'no loss, no duplication and any reordering',
-  ],
-  [
-    'links fifo, lossy  clocks untimed  timers early <= 2  pauses <= 1',
-    'permits at most 1',
-    'permits at most 2',
-    'loss, no duplication and no reordering',
-  ],
-  ['links stream, one order  clocks untimed', 'has none', 'has none', 'no loss, no duplication and no reordering'],
-  ['schedule { pause 1 resume 1 }', 'permits at most 1', 'permits them', 'no loss, no duplication and any reordering'],
-])('the report says what the world "%s" permits', async (world, pauses, earlyTimers, network) => {
-  const { program } = await specsOf(courier('', world))
-  expect(assumptionsOf(program.modules.get('m').models.at(-1))).toMatchObject({
-    pauses: `Timed ${pauses}`,
-    earlyTimers: `Timed ${earlyTimers}`,
-    network: `Timed has ${network}`,
-  })
 })

@@ -1,7 +1,7 @@
 import { counted } from '../../../../src/core/lists.ts'
 import type { TModel } from '../../../../src/lang/typed.ts'
 import type { Coverage, Gap, RuntimeSummary } from '../judgement.ts'
-import { permittedBy } from '../permitted.ts'
+import { type Permitted, permitsText, permittedBy } from '../permitted.ts'
 
 /** A real run has times since 1970, and a simulated one since its beginning. */
 export function isRealTime(ms: number): boolean {
@@ -21,19 +21,25 @@ export function assumptionsOf(model: TModel | undefined): RuntimeSummary['assump
       clocks: 'tickets and watchdogs assume a drift of at most a twelfth',
     }
   const { name, world } = model
-  const { losses, duplicates, reorderings, pauses, earlyTimers } = permittedBy(world)
-  const budget = (most: number, what: string): string =>
-    most === 0 ? `no ${what}` : most === Infinity ? what : `${what} of at most ${most}`
-  const permits = (most: number): string =>
-    `${name} ${most === 0 ? 'has none' : most === Infinity ? 'permits them' : `permits at most ${most}`}`
+  const permitted = permittedBy(world)
+  const { duplicates, reorderings, pauses, pausesAt } = permitted
+  const where = pauses > 0 && pausesAt ? `, at node ${pausesAt.join(', ')}` : ''
   const order = reorderings === 0 ? 'no reordering' : 'any reordering'
   const rates = world.clocks?.drift ? `permits a drift of ${world.clocks.drift} in ${world.clocks.per}` : 'has no drift'
   return {
-    network: `${name} has ${budget(losses, 'loss')}, ${budget(duplicates, 'duplication')} and ${order}`,
-    pauses: permits(pauses),
-    earlyTimers: permits(earlyTimers),
+    network: `${name} has ${lossText(permitted)}, ${budgetText(duplicates, 'duplication')} and ${order}`,
+    pauses: permitsText(name, pauses) + where,
     clocks: `${name} ${world.clocks || world.running ? rates : 'has no clocks'}`,
   }
+}
+
+function budgetText(most: number, what: string): string {
+  return most === 0 ? `no ${what}` : most === Infinity ? what : `${what} of at most ${most}`
+}
+
+function lossText({ losses, lossesThrough }: Permitted): string {
+  if (losses === Infinity || lossesThrough.length === 0) return budgetText(losses, 'loss')
+  return `${losses === 0 ? 'loss only' : `${budgetText(losses, 'loss')} besides that`} through ${lossesThrough.join(' or ')}`
 }
 
 const maxShown = 12
