@@ -1,12 +1,10 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import type { ClosedModel } from '../explore/model/closed.ts'
 import { Space } from '../explore/world/space.ts'
 import type { TModel } from '../lang/typed.ts'
-import { checkJson } from '../report/check-json.ts'
 import { html, type ViewerParts } from '../report/html.ts'
 import { itf } from '../report/itf.ts'
-import { type Checked, junit } from '../report/junit.ts'
+import { type Case, type Checked, junit } from '../report/junit.ts'
 import { mermaid } from '../report/mermaid.ts'
 import { sarif } from '../report/sarif.ts'
 import { shiviz } from '../report/shiviz.ts'
@@ -34,28 +32,40 @@ export function parseReportRequest(text: string): ReportRequest | undefined {
   return known && { format: known, ...(rest.length > 0 && { file: rest.join('=') }) }
 }
 
-interface Result {
+export interface Result {
   readonly model: TModel
   readonly result: ModelResult
-  readonly closed: ClosedModel
+}
+
+/** Everything that decides the exit code of a command. */
+interface Reported {
+  readonly results: readonly Result[]
+  /** A model passes if it matches its `expect`, whatever its verdict. */
+  readonly checksExpectations?: boolean
+  /** The results whose counterexamples are drawn, if not all. */
+  readonly drawn?: readonly Result[]
+  readonly cases: readonly Case[]
+  readonly json: object
 }
 
 /** Writes the requested reports, with a separate file for each counterexample. Returns the names of the files. */
-export function writeReports(wanted: readonly ReportRequest[], results: readonly Result[]): string[] {
+export function writeReports(wanted: readonly ReportRequest[], reported: Reported): string[] {
   return wanted.flatMap(one => {
     const summary = summaries.find(format => format === one.format)
-    if (summary) return [writeOutput(one.file, summaryText(summary, results))]
-    return writeDrawings(one.format as Drawing, one.file, results)
+    if (summary) return [writeOutput(one.file, summaryText(summary, reported))]
+    return writeDrawings(one.format as Drawing, one.file, reported.drawn ?? reported.results)
   })
 }
 
 function writeDrawings(format: Drawing, file: string | undefined, results: readonly Result[]): string[] {
-  const found = results.flatMap(({ closed, result }) => result.report.findings.map(finding => ({ closed, finding })))
+  const found = results.flatMap(({ result: { closed, report } }) =>
+    report.findings.map(finding => ({ closed, finding })),
+  )
   return found.map(({ closed, finding }, i) => {
     const space = new Space(closed, () => {})
     const text =
       format === 'itf' ? `${JSON.stringify(itf(space, finding), null, 1)}\n` : draw(format, storyOfPath(space, finding))
-    return writeOutput(file && numbered(file, i, found.length), text)
+    return writeOutput(file && numbered(file, i), text)
   })
 }
 
@@ -81,13 +91,16 @@ export function viewerParts(page: 'viewer' | 'lanes'): ViewerParts {
 
 export function writeOutput(file: string | undefined, text: string): string {
   if (file === undefined) process.stdout.write(text)
-  else writeFileSync(file, text)
+  else {
+    mkdirSync(path.dirname(file), { recursive: true })
+    writeFileSync(file, text)
+  }
   return file ?? '-'
 }
 
 /** `out.html`, `out-2.html`, … */
-function numbered(file: string, i: number, count: number): string {
-  if (count === 1 || i === 0) return file
+export function numbered(file: string, i: number): string {
+  if (i === 0) return file
   const { dir, name, ext } = path.parse(file)
   return path.join(dir, `${name}-${i + 1}${ext}`)
 }
@@ -96,12 +109,15 @@ function deadlockOf({ deadlock }: TModel) {
   return deadlock ? [{ ...deadlock, name: 'deadlock', severity: 'error' as const, span: deadlock.condition.span }] : []
 }
 
-function summaryText(format: Summary, results: readonly Result[]): string {
+function summaryText(format: Summary, { results, checksExpectations, cases, json }: Reported): string {
+  if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`
   const checked = results.map(
     ({ model, result }): Checked => ({
       report: result.report,
       cpuSeconds: result.cpuSeconds,
       unmet: result.unmet,
+      ...(checksExpectations && { expected: model.expect.violated.map(one => one.property) }),
+      notesFail: true,
       file: relative(model.file),
       line: model.span.line,
       properties: [...model.properties, ...deadlockOf(model)].map(one => ({
@@ -113,14 +129,13 @@ function summaryText(format: Summary, results: readonly Result[]): string {
       })),
     }),
   )
-  if (format === 'junit') return junit(checked)
-  if (format === 'json') return `${JSON.stringify(checkJson(results.map(one => one.result)), null, 2)}\n`
-  const machines = results.flatMap(({ closed }) => [
+  if (format === 'junit') return junit(checked, cases)
+  const machines = results.flatMap(({ result: { closed } }) => [
     ...closed.nodes.flatMap(node => node.stack.machines),
     ...closed.monitors.map(one => one.machine),
   ])
   const { version } = JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')) as { version: string }
-  return `${JSON.stringify(sarif(checked, version, machines), null, 2)}\n`
+  return `${JSON.stringify(sarif(checked, version, machines, cases), null, 2)}\n`
 }
 
 /** Returns the path relative to the working directory if the file lies below it, and otherwise unchanged. */

@@ -79,7 +79,7 @@ export function itemDoc(trivia: Trivia, item: Item): Doc {
         print: part => (part.kind === 'property' ? propertyDoc(trivia, part) : modelPartDoc(trivia, part)),
         end: item.span.end,
       })
-      return ['model ', name, base, ' ', closed(item.parts.length, parts)]
+      return [item.isBase ? 'base model ' : 'model ', name, base, ' ', closed(item.parts.length, parts)]
     }
     case 'mutant': {
       const name = identDoc(trivia, item.name)

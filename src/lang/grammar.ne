@@ -193,8 +193,8 @@ pattern -> Word ("(" pattern ("," pattern):* ")"):?
 
 # ---------------------------------------------------------------- models, mutants, scenarios
 stack -> "stack" DeclaredWord "=" Names {% d => documented(d, { kind: 'stack', name: d[1], machines: d[3] }) %}
-model -> "model" Word ("of" Word):? "{" modelPart:* "}"
-        {% d => documented(d, { kind: 'model', name: d[1], base: maybe(d[2], 1), parts: d[4] }) %}
+model -> "base":? "model" Word ("of" Word):? "{" modelPart:* "}"
+        {% d => documented(d, { kind: 'model', isBase: d[0] && true, name: d[2], base: maybe(d[3], 1), parts: d[5] }) %}
 modelPart -> "nodes" (word ":"):? %number ("of" Word):? configs:?
         {% d => documented(d, { kind: 'nodes', group: maybe(d[1], 0), count: d[2].value, stack: maybe(d[3], 1), configs: d[4] ?? none }) %}
       | "nodes" word:? configs {% d => documented(d, { kind: 'nodes', group: d[1], configs: d[2] }) %}

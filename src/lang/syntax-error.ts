@@ -138,6 +138,7 @@ const itemWords: Readonly<Record<string, Token['type']>> = {
   opaque: 'Name',
   signal: 'Name',
   ordered: 'name',
+  base: 'name',
   part: 'name',
   message: 'Name',
   machine: 'Name',
@@ -157,6 +158,7 @@ function isItemStart(tokens: readonly Token[], at: number): boolean {
   if (!token || !Object.hasOwn(itemWords, token.text) || !startsLine(tokens, at)) return false
   if (token.text === 'type' && tokens[at - 1]?.text === 'ordered') return false
   if (token.text === 'ordered') return tokens[at + 1]?.text === 'type'
+  if (token.text === 'base') return tokens[at + 1]?.text === 'model' && !startsLine(tokens, at + 1)
   if (token.text === 'part') return tokens[at + 1]?.text === 'of'
   return tokens[at + 1]?.type === itemWords[token.text]
 }

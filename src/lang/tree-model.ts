@@ -11,6 +11,8 @@ export interface StackDecl extends Documented {
 
 export interface ModelDecl extends Documented {
   readonly kind: 'model'
+  /** `base model`: it exists for others to derive from, and is checked only by name. */
+  readonly isBase?: true
   readonly name: Ident
   /** `model A of B`: B with these parts replaced (nodes, monitors, expect) or set (world, properties by name). */
   readonly base?: Ident

@@ -13,6 +13,8 @@ export interface TModel {
   readonly file: string
   readonly span: Span
   readonly doc: readonly string[]
+  /** `base model`: it exists for others to derive from, and is checked only by name. */
+  readonly isBase?: true
   /** Node ids are given out from 1, in the order of these groups. */
   readonly groups: readonly TGroup[]
   /** `deployed settings`. It changes no search, but the fingerprints in stored checkpoints include it. */

@@ -16,6 +16,10 @@ export interface Checked {
   readonly exhaustive?: boolean
   readonly cpuSeconds: number
   readonly unmet: readonly string[]
+  /** Present if the result counts only by its `expect`, whose violations these are. It then fails exactly if something is `unmet`. */
+  readonly expected?: readonly string[]
+  /** A violation fails the check even if its severity is `note`. */
+  readonly notesFail?: boolean
   /** Why the search is incomplete, and which properties are undecided. If absent, the report's limit decides. */
   readonly open?: { readonly why: string; readonly properties: readonly string[] }
   /** The prefix of the SARIF rule ids. It defaults to the model's name. */
@@ -36,13 +40,34 @@ export interface Checked {
   }[]
 }
 
+/** A result that is no search, such as that of a scenario. */
+export interface Case {
+  readonly suite: string
+  readonly name: string
+  readonly status: 'ok' | 'FAILED' | 'skipped'
+  /** The result in one line. */
+  readonly title: string
+  readonly details?: string | undefined
+  readonly at?: { readonly file: string; readonly line: number } | undefined
+}
+
 /**
  * The results in the XML format of Ant's JUnit task. Each model is a suite with a case for each property, and one for the search,
- * which has an error if the search was incomplete or vacuous. A finding of severity `note` does not fail.
+ * which has an error if the search was incomplete or vacuous. The report has a failure or an error exactly if a result fails.
  */
-export function junit(all: readonly Checked[]): string {
-  const suites = all.map(suite).join('')
+export function junit(all: readonly Checked[], cases: readonly Case[] = []): string {
+  const others = [...Map.groupBy(cases, one => one.suite)].map(([name, some]) => suiteOf(name, some.map(otherCase)))
+  const suites = [...all.map(suite), ...others].join('')
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${suites}</testsuites>\n`
+}
+
+/** Whether the result passes because it matches its `expect`, whatever the search has found. */
+export function isAsExpected({ expected, unmet }: Checked): boolean {
+  return expected !== undefined && unmet.length === 0
+}
+
+export function isExpectedViolation(checked: Checked, { property }: Finding): boolean {
+  return isAsExpected(checked) || (checked.expected?.includes(property) ?? false)
 }
 
 /** The reason why a search is incomplete, if it is. */
@@ -62,29 +87,50 @@ function suite(checked: Checked): string {
       propertyCase(checked, i === 0 ? name : `${name} ${i + 1}`, one.own?.severity ?? severity(name), one),
     )
   })
-  const search = searchCase(checked)
-  const all = [...cases, search]
-  const count = (mark: string) => all.filter(one => one.includes(mark)).length
-  const counts = `tests="${all.length}" failures="${count('<failure')}" errors="${count('<error')}" skipped="${count('<skipped')}"`
-  return `  <testsuite name="${xml(report.model)}" ${counts} time="${cpuSeconds.toFixed(3)}" file="${xml(file)}">\n${all.join('')}  </testsuite>\n`
+  const all = [...cases, searchCase(checked), ...(checked.expected ? [expectCase(checked)] : [])]
+  return suiteOf(report.model, all, ` time="${cpuSeconds.toFixed(3)}" file="${xml(file)}"`)
+}
+
+function suiteOf(name: string, cases: readonly string[], attributes: string = ''): string {
+  const count = (mark: string) => cases.filter(one => one.includes(mark)).length
+  const counts = `tests="${cases.length}" failures="${count('<failure')}" errors="${count('<error')}" skipped="${count('<skipped')}"`
+  return `  <testsuite name="${xml(name)}" ${counts}${attributes}>\n${cases.join('')}  </testsuite>\n`
+}
+
+function testCase(suite: string, name: string, content?: string): string {
+  const head = `    <testcase classname="${xml(suite)}" name="${xml(name)}" time="0"`
+  return content === undefined ? `${head}/>\n` : `${head}>\n      ${content}\n    </testcase>\n`
+}
+
+function otherCase({ suite, name, status, title, details = '' }: Case): string {
+  const message = `message="${xml(plain(title))}"`
+  if (status === 'ok') return testCase(suite, name)
+  if (status === 'skipped') return testCase(suite, name, `<skipped ${message}/>`)
+  return testCase(suite, name, `<failure ${message} type="failed">${xml(plain(details))}</failure>`)
+}
+
+function expectCase({ report, unmet }: Checked): string {
+  const status = unmet.length > 0 ? 'FAILED' : 'ok'
+  return otherCase({ suite: report.model, name: 'expect', status, title: unmet.join('; ') })
 }
 
 function propertyCase(checked: Checked, name: string, severity: Severity, finding: Finding | undefined): string {
-  const head = `    <testcase classname="${xml(checked.report.model)}" name="${xml(name)}" time="0"`
-  if (finding && severity === 'note')
-    return `${head}>\n      <system-out>${xml(finding.text)}</system-out>\n    </testcase>\n`
-  if (finding) {
-    const lines = finding.steps.flatMap((step, i) => [
-      `${i + firstStep(finding)}. ${step.text}`,
-      ...step.changes.map(one => `     ${one}`),
-    ])
-    const message = xml(`violated after ${finding.length} steps: ${finding.text}`)
-    const type = severity === 'error' ? 'violated' : severity
-    return `${head}>\n      <failure message="${message}" type="${type}">${xml(lines.join('\n'))}</failure>\n    </testcase>\n`
+  const { model } = checked.report
+  if (!finding) {
+    const undecided = whyUndecided(checked, name)
+    return testCase(model, name, undecided && `<skipped message="${undecided}"/>`)
   }
-  const undecided = whyUndecided(checked, name)
-  if (undecided) return `${head}>\n      <skipped message="${undecided}"/>\n    </testcase>\n`
-  return `${head}/>\n`
+  if (severity === 'note' && !checked.notesFail)
+    return testCase(model, name, `<system-out>${xml(finding.text)}</system-out>`)
+  const lines = finding.steps.flatMap((step, i) => [
+    `${i + firstStep(finding)}. ${step.text}`,
+    ...step.changes.map(one => `     ${one}`),
+  ])
+  const [when, steps] = [xml(`after ${finding.length} steps: ${finding.text}`), xml(lines.join('\n'))]
+  if (isExpectedViolation(checked, finding))
+    return testCase(model, name, `<system-out>violated as expected ${when}\n${steps}</system-out>`)
+  const type = severity === 'error' ? 'violated' : severity
+  return testCase(model, name, `<failure message="violated ${when}" type="${type}">${steps}</failure>`)
 }
 
 /** The reason why a property without a finding is still undecided, if it is. */
@@ -106,7 +152,7 @@ function searchCase(checked: Checked): string {
   const open = whyIncomplete(checked)
   const why = open ?? (report.verdict === 'vacuous' ? `never reached: ${report.vacuous.join(', ')}` : undefined)
   const out = `<system-out>${xml(`${report.distinct} distinct, ${report.generated} generated, depth ${report.depth}`)}</system-out>`
-  if (why === undefined) return `${head}>\n      ${out}\n    </testcase>\n`
+  if (why === undefined || isAsExpected(checked)) return `${head}>\n      ${out}\n    </testcase>\n`
   const type = open === undefined ? report.verdict : 'incomplete'
   return `${head}>\n      <error message="${xml(plain(why))}" type="${type}"/>\n      ${out}\n    </testcase>\n`
 }

@@ -1,21 +1,33 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
 import { firstStep } from '../explore/results/rootless.ts'
+import type { Severity } from '../lang/tree.ts'
 import { plain } from './escape.ts'
-import { type Checked, type LocatedFinding, whyIncomplete } from './junit.ts'
+import {
+  type Case,
+  type Checked,
+  isAsExpected,
+  isExpectedViolation,
+  type LocatedFinding,
+  whyIncomplete,
+} from './junit.ts'
 
 const schema = 'https://json.schemastore.org/sarif-2.1.0.json'
 
 /** The results as SARIF 2.1.0. Locations are lines of the specs, with relative paths, and counterexamples are code flows. */
-export function sarif(all: readonly Checked[], version: string, machines: readonly AnyMachine[]): object {
+export function sarif(
+  all: readonly Checked[],
+  version: string,
+  machines: readonly AnyMachine[],
+  cases: readonly Case[] = [],
+): object {
   const rules = new Map<string, object>()
   const results = all.flatMap(one => [
-    ...one.report.findings.map(finding => violationResult(one, finding)),
-    ...one.report.vacuous.map(what => note(one, 'vacuous', 'warning', `never reached: ${what}`)),
-    ...incomplete(one),
+    ...(isAsExpected(one) ? [] : failures(one)),
     ...oneSidedConditions(one, machines),
     ...(one.diagnostics ?? []).map(diagnostic => diagnosticResult(one, diagnostic)),
   ])
+  results.push(...cases.filter(one => one.status === 'FAILED').map(caseResult))
   for (const one of all)
     for (const { name, text } of one.properties)
       rules.set(ruleOf(one, name), {
@@ -40,14 +52,32 @@ export function sarif(all: readonly Checked[], version: string, machines: readon
   }
 }
 
-function incomplete(one: Checked): object[] {
+function failures(one: Checked): object[] {
   const why = whyIncomplete(one)
-  return why === undefined ? [] : [note(one, 'incomplete', 'warning', why)]
+  const findings = one.report.findings.filter(finding => !isExpectedViolation(one, finding))
+  return [
+    ...findings.map(finding => violationResult(one, finding)),
+    ...one.report.vacuous.map(what => note(one, 'vacuous', 'warning', `never reached: ${what}`)),
+    ...(why === undefined ? [] : [note(one, 'incomplete', 'warning', why)]),
+    ...(one.expected ? one.unmet.map(what => note(one, 'expect', 'error', what)) : []),
+  ]
+}
+
+function caseResult({ suite, name, title, details, at }: Case): object {
+  return {
+    ruleId: 'failed',
+    level: 'error',
+    message: message(details ? `${title}\n${details}` : title),
+    ...(at && { locations: [locationOf(at.file, at.line)] }),
+    partialFingerprints: { 'muster/v1': plain(`${suite}/${name}`) },
+  }
 }
 
 const builtIn: Readonly<Record<string, string>> = {
   vacuous: 'the result is vacuous: an intended situation was never reached',
   incomplete: 'the search is incomplete',
+  expect: 'the result differs from the expected one',
+  failed: 'a test has failed',
   guard: 'a condition was always true or always false',
 }
 
@@ -98,7 +128,7 @@ function diagnosticResult(
   }
 }
 
-function note(one: Checked, ruleId: string, level: 'note' | 'warning', text: string): object {
+function note(one: Checked, ruleId: string, level: Severity, text: string): object {
   return {
     ruleId,
     level,

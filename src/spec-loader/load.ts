@@ -102,7 +102,7 @@ async function loadClosure(folder: string, listed: readonly Listed[], roots: rea
   if (specs.diagnostics.length === 0) return specs
   const all = listed.map(one => one.read())
   const isLeftOut = (one: Source): boolean =>
-    !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text)
+    !specs.sources.includes(one) && /^[ \t]*(base|model|scenario)\s/m.test(one.text)
   const isDoubtful = (warning: Diagnostic) =>
     all.some(one => one.file === warning.file) && all.some(one => isLeftOut(one) && mayRefute(one, warning))
   return { ...specs, diagnostics: specs.diagnostics.filter(one => !isDoubtful(one)) }

@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { type ReportRequest, relative } from '../../explore-runner/reports.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { type Checked, junit } from '../../report/junit.ts'
+import { type Case, type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
 import { packageRoot } from '../../spec-loader/load.ts'
 import { type ConfCheck, statusText } from './finding.ts'
@@ -21,12 +21,17 @@ export interface CheckedConf {
 }
 
 /** Renders the results as JUnit or SARIF, or prints the given JSON. */
-export function confSummary(format: ReportRequest['format'], files: readonly CheckedConf[], json: object): string {
+export function confSummary(
+  format: ReportRequest['format'],
+  files: readonly CheckedConf[],
+  json: object,
+  cases?: readonly Case[],
+): string {
   if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`
   const checked = files.map(checkedOf)
-  if (format === 'junit') return junit(checked)
+  if (format === 'junit') return junit(checked, cases)
   const { version } = JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')) as { version: string }
-  return `${JSON.stringify(sarif(checked, version, []), null, 2)}\n`
+  return `${JSON.stringify(sarif(checked, version, [], cases), null, 2)}\n`
 }
 
 /** Converts a result for JUnit and SARIF. Each finding has a line in the file, and each step lists every node's status. */

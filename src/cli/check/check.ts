@@ -39,7 +39,10 @@ export function run(targets: readonly string[], options: CheckOptions): Promise<
       : (await import('../../explore-runner/mpi/search-task.ts')).searchTask,
   ]
   return onRanks(tasks, async leader => {
-    const code = await check(targets, options, leader)
+    const checking = (): Promise<number> => check(targets, options, leader)
+    const code = await (options.report
+      ? (await import('../shared/reporting.ts')).withFreshReports('muster check', options.report, checking)
+      : checking())
     const both = code === misuse ? undefined : targets.find(one => hasStatus(one) && hasLogLines(one))
     if (both !== undefined) process.stderr.write(`muster: ${both} also has log lines, which muster conform reads\n`)
     return code
@@ -58,8 +61,8 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (archives.length + statuses.length > 0) {
     leader?.alone('the check of a configuration')
     if (archives.length === targets.length)
-      return (await import('./support.ts')).checkSupport(archives, options.json === true, files =>
-        check(files, options, undefined),
+      return (await import('./support.ts')).checkSupport(archives, options.json === true, (files, cases) =>
+        check(files, { ...options, cases }, undefined),
       )
     if (archives.length > 0) return refuse(`${archives[0]} is a support archive: check it without other files`)
     if (options.report !== undefined) return refuse(`--report is not available for ${statuses[0]}; --json is`)

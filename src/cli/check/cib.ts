@@ -15,7 +15,7 @@ import { type Watch, watching } from '../../explore-runner/watch.ts'
 import { compileBriefly } from '../../policy/compile-briefly.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
-import { type Checked, junit } from '../../report/junit.ts'
+import { type Case, type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
 import { troublesText } from '../../report/troubles-text.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status/status.ts'
@@ -27,6 +27,8 @@ import { splitInFiles, withTroubles } from './status.ts'
 export interface CheckCibOptions {
   readonly json?: boolean
   readonly report?: readonly string[]
+  /** The results of the other files of a support archive, which belong in the reports. */
+  readonly cases?: readonly Case[]
   readonly faults?: number
   /** Disables the reductions, however large the cluster is. */
   readonly exact?: boolean
@@ -84,7 +86,7 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
     watch.release()
   }
   for (const { format, file } of reports) {
-    const name = writeOutput(file, reportText(format, checks, checked))
+    const name = writeOutput(file, reportText(format, checks, checked, options.cases))
     if (!quiet) process.stdout.write(`wrote ${name}\n`)
   }
   return codeOfWorst(checks.map(one => one.verdict))
@@ -138,8 +140,13 @@ async function openLive(state: string | undefined, output: NodeJS.WriteStream): 
   return { root, diagnostics: [], findings: '' }
 }
 
-function reportText(format: ReportRequest['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {
-  if (format === 'junit') return junit(checked)
+function reportText(
+  format: ReportRequest['format'],
+  checks: readonly CibCheck[],
+  checked: readonly Checked[],
+  cases?: readonly Case[],
+): string {
+  if (format === 'junit') return junit(checked, cases)
   const { version } = JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')) as { version: string }
-  return `${JSON.stringify(format === 'json' ? cibJson(checks) : sarif(checked, version, []), null, 2)}\n`
+  return `${JSON.stringify(format === 'json' ? cibJson(checks) : sarif(checked, version, [], cases), null, 2)}\n`
 }

@@ -8,6 +8,7 @@ import { clearProgress } from '../../explore-runner/explore-models.ts'
 import { parseReportRequest, type ReportRequest, summaries, writeOutput } from '../../explore-runner/reports.ts'
 import { type Watch, watching } from '../../explore-runner/watch.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import type { Case } from '../../report/junit.ts'
 import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
 
 export interface CheckConfOptions extends AdviceOptions {
@@ -15,6 +16,8 @@ export interface CheckConfOptions extends AdviceOptions {
   /** Searches for the smallest change of options that removes the findings. */
   readonly fix?: boolean
   readonly report?: readonly string[]
+  /** The results of the other files of a support archive, which belong in the reports. */
+  readonly cases?: readonly Case[]
 }
 
 async function offeredFix({ conf, ...fix }: Fix, options: CheckConfOptions): Promise<OfferedFix> {
@@ -102,7 +105,7 @@ async function writeResults(
   const json = confJson(checked.map(({ check }, i) => ({ check, ...remedies[i] })))
   if (options.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
   for (const { format, file } of reports) {
-    const name = writeOutput(file, confSummary(format, checked, json))
+    const name = writeOutput(file, confSummary(format, checked, json, options.cases))
     if (!quiet) process.stdout.write(`wrote ${name}\n`)
   }
 }

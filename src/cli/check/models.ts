@@ -2,17 +2,20 @@ import { close } from '../../explore/model/close.ts'
 import { clearProgress, ink, type ModelResult } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { announce } from '../../explore-runner/plan.ts'
-import { drawings, parseReportRequest, summaries, writeReports } from '../../explore-runner/reports.ts'
+import { type Result, writeReports } from '../../explore-runner/reports.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText, departuresText } from '../../report/check-text.ts'
-import { scenariosJson, scenariosText } from '../../report/scenarios.ts'
+import type { Case } from '../../report/junit.ts'
+import { scenarioCase, scenariosJson, scenariosText } from '../../report/scenarios.ts'
 import type { ScenarioResult } from '../../simulate/scenario.ts'
 import { linkMachines } from '../../spec-loader/load.ts'
 import { printProblems } from '../../spec-loader/problems.ts'
 import { specsFor } from '../shared/load-specs.ts'
 import { refuse } from '../shared/refuse.ts'
+import { reportRequests } from '../shared/reporting.ts'
 import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
+import { withDefaultExpectation } from './expectation.ts'
 import { type Explorer, prepareSearch } from './explorer.ts'
 import type { CheckOptions } from './options.ts'
 import { playScenarios } from './play-scenarios.ts'
@@ -29,11 +32,6 @@ interface Mode {
   readonly checksExpectations: boolean
   /** The command has no targets. */
   readonly isDefaultRun: boolean
-}
-
-interface Checked {
-  readonly model: TModel
-  readonly result: ModelResult
 }
 
 /** Explores the selected models, plays their scenarios, and returns the exit code. */
@@ -64,14 +62,10 @@ export async function checkModels(
     return replayPath(close(model, specs.program, machineOf), options.path)
   }
   if (options.mustHold) return refuse('--must-hold requires --path')
-  const wanted = (options.report ?? []).map(parseReportRequest)
-  const unknownFormat = wanted.indexOf(undefined)
-  if (unknownFormat >= 0)
-    return refuse(
-      `unknown report format ${options.report?.[unknownFormat]}; available: ${[...summaries, ...drawings].join(', ')}`,
-    )
+  const wanted = reportRequests(options.report)
+  if (typeof wanted === 'string') return refuse(wanted)
   // A report on standard output must not be mixed with other text.
-  const quiet = options.json === true || wanted.some(one => one?.file === undefined)
+  const quiet = options.json === true || wanted.some(one => one.file === undefined)
   const conflict = searchConflict(options, models)
   if (conflict !== undefined) return refuse(conflict)
   const prepared = await prepareSearch(
@@ -86,18 +80,21 @@ export async function checkModels(
   const results = await exploreEach(explorable.models, explore, selection.scenarios.length, mode)
   if (typeof results === 'string') return refuse(results)
   const played = playScenarios(selection.scenarios, specs.program, machineOf, options.spec)
-  if (options.json) printJson(results, played)
+  const json = {
+    ...checkJson(results.map(one => one.result)),
+    ...(played.length > 0 && { scenarios: scenariosJson(played) }),
+  }
+  if (options.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
   else if (quiet && played.some(one => !one.ok)) process.stderr.write(scenariosText(played))
-  const reports = writeReports(
-    wanted.flatMap(one => one ?? []),
-    results.map(one => ({ ...one, closed: one.result.closed })),
-  )
   const missed =
     options.coverage !== undefined || options.strict
       ? (await import('./coverage.ts')).showCoverage(results, explorable.sources, options, probed, quiet)
       : 0
+  const gaps = options.strict && !checksExpectations ? missed : 0
+  const cases = [...played.map(scenarioCase), ...(gaps > 0 ? [coverageCase(gaps)] : [])]
+  const reports = writeReports(wanted, { results, checksExpectations, cases, json })
   if (!quiet) printSummary(results, played, [...reports.map(file => `wrote ${file}`), ...selection.notes], mode)
-  return played.some(one => !one.ok) ? exitCodes.violated : exitCodeOf(results, missed, mode)
+  return played.some(one => !one.ok) ? exitCodes.violated : exitCodeOf(results, gaps, mode)
 }
 
 /** Returns the reason why these models cannot be searched with these options, if there is one. */
@@ -119,8 +116,8 @@ async function exploreEach(
   explore: Explorer,
   scenarios: number,
   { options, quiet, checksExpectations, isDefaultRun }: Mode,
-): Promise<Checked[] | string> {
-  const results: Checked[] = []
+): Promise<Result[] | string> {
+  const results: Result[] = []
   const progress = isDefaultRun && !quiet ? announce(models, scenarios) : undefined
   for (const model of models) {
     progress?.(model)
@@ -137,16 +134,13 @@ async function exploreEach(
   return results
 }
 
-function printJson(results: readonly Checked[], played: readonly ScenarioResult[]): void {
-  const json = {
-    ...checkJson(results.map(one => one.result)),
-    ...(played.length > 0 && { scenarios: scenariosJson(played) }),
-  }
-  process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
+function coverageCase(gaps: number): Case {
+  const title = `${gaps} conditions, assignments and inputs are covered by no model`
+  return { suite: 'coverage', name: 'strict', status: 'FAILED', title }
 }
 
 function printSummary(
-  results: readonly Checked[],
+  results: readonly Result[],
   played: readonly ScenarioResult[],
   notes: readonly string[],
   { checksExpectations }: Mode,
@@ -157,18 +151,11 @@ function printSummary(
   if (checksExpectations) process.stdout.write(`${met.length} of ${results.length} models match their \`expect\`\n`)
 }
 
-/** `missed` counts the gaps in the coverage, which fail only `--strict`. */
-function exitCodeOf(results: readonly Checked[], missed: number, { options, checksExpectations }: Mode): number {
+/** `gaps` counts the gaps in the coverage that fail `--strict`. */
+function exitCodeOf(results: readonly Result[], gaps: number, { checksExpectations }: Mode): number {
   if (checksExpectations) return results.some(one => one.result.unmet.length > 0) ? 1 : 0
   const verdict = codeOfWorst(results.map(one => one.result.report.verdict))
-  return verdict === 0 && options.strict && missed > 0 ? exitCodes.vacuous : verdict
-}
-
-/** A model without an expected verdict is expected to hold. */
-function withDefaultExpectation(model: TModel, result: ModelResult): ModelResult {
-  if (model.expect.verdict !== undefined || result.report.verdict === 'holds') return result
-  const unmet = `it has no \`expect\`, so it should hold; found ${result.report.verdict}`
-  return { ...result, unmet: [...result.unmet, unmet] }
+  return verdict === 0 && gaps > 0 ? exitCodes.vacuous : verdict
 }
 
 function print(result: ModelResult, expecting: boolean): void {

@@ -1,4 +1,5 @@
 import type { CheckLimits } from '../../explore-runner/explore-models.ts'
+import type { Case } from '../../report/junit.ts'
 
 export interface CheckOptions extends Omit<CheckLimits, 'resumed' | 'admit'> {
   readonly resume?: string
@@ -22,6 +23,8 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed' | 'admit'> {
   /** Selects the models that are too large for the default run. */
   readonly nightly?: boolean
   readonly report?: readonly string[]
+  /** The results of the other files of a support archive, which belong in the reports. */
+  readonly cases?: readonly Case[]
   /** Prints the coverage. Given a folder, it also writes the annotated specs there. */
   readonly coverage?: string | true
   readonly strict?: boolean

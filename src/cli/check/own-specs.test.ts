@@ -103,8 +103,8 @@ describe('specs of one’s own', () => {
   it('with a model that has an expect: it is checked against that', async () => {
     expect((await check(model('Quiet', `${quiet} expect violated quiet`))).code).toBe(0)
   })
-  it('skip a base model without expect', async () => {
-    const { code, output } = await check(`${model('Base', quiet)}\nmodel Real of Base { expect violated quiet }\n`)
+  it('skip a model that is marked as a base', async () => {
+    const { code, output } = await check(`base ${model('Base', quiet)}\nmodel Real of Base { expect violated quiet }\n`)
     expect(output).toContain('1 of 1 models')
     expect(code).toBe(0)
   })

@@ -22,15 +22,14 @@ interface Targets {
   readonly single?: boolean
 }
 
-/** Models with more states than this run only by name, or with `--nightly`. */
+/** Shipped models with more states than this run only by name, or with `--nightly`. */
 export const maxDefaultStates = 1_000_000
 /** How often a model with running clocks is simulated, unless the user says otherwise. */
 export const timedRuns = 20
 
 /**
  * Selects the models of the given files and names; if a named model is in one of the files, only the named models. Without targets, it
- * selects the models with an expected verdict, and the user's models without one. Base models of the latter kind are skipped, since they
- * may be incomplete.
+ * selects all models of the user, and the shipped ones with an expected verdict. A `base model` is selected only by its name.
  */
 export function selectModels(specs: Specs, { files, names, nightly, single }: Targets): Selection | string {
   const program = specs.program as NonNullable<Specs['program']>
@@ -48,16 +47,19 @@ export function selectModels(specs: Specs, { files, names, nightly, single }: Ta
     const models = [...all.values()].filter(model => inFiles.has(model.module))
     if (named.some(model => models.includes(model))) return { models: [...new Set(named)], scenarios: [], notes: [] }
     const scenarios = modules.flatMap(([name, one]) => (inFiles.has(name) ? one.scenarios : []))
-    if (files.length > 0 && models.length + names.length + scenarios.length === 0)
-      return 'there is no model in these files'
-    return { models: [...new Set([...models, ...named])], scenarios, notes: [] }
+    if (files.length > 0 && models.every(one => one.isBase) && names.length + scenarios.length === 0)
+      return `there is no model in these files${models.length > 0 ? ', apart from base models' : ''}`
+    return {
+      models: [...new Set([...models.filter(one => !one.isBase), ...named])],
+      scenarios,
+      notes: baseNotes(models),
+    }
   }
-  const expecting = [...all.values()].filter(
-    model =>
-      !isLibrary(model) &&
-      model.expect.verdict !== undefined &&
-      (model.expect.distinct ?? 0) > maxDefaultStates === nightly,
-  )
+  const own = ownModels(specs.sources, [...all.values()])
+  const isLarge = (model: TModel): boolean => (model.expect.distinct ?? 0) > maxDefaultStates
+  const expecting = [...all.values()]
+    .filter(model => !isLibrary(model) && !model.isBase && model.expect.verdict !== undefined)
+    .filter(model => (nightly ? isLarge(model) : !isLarge(model) || own.includes(model)))
   if (nightly) return { models: expecting, scenarios: [], notes: [] }
   const scenarios = modules.flatMap(([, one]) => one.scenarios)
   const withoutExpect = modelsWithoutExpect(specs.sources, [...all.values()])
@@ -67,19 +69,20 @@ export function selectModels(specs: Specs, { files, names, nightly, single }: Ta
   const notes = timed.map(
     ({ name }) => `${name} is not explored because it has running clocks: use muster simulate ${name}`,
   )
-  return { models, scenarios, notes }
+  return { models, scenarios, notes: [...baseNotes(own), ...notes] }
 }
 
-/** The models of the user's own files that have no expected verdict and are not the base of another model. */
+/** The models of the user's own files that have no expected verdict, apart from base models. */
 export function modelsWithoutExpect(sources: readonly Source[], models: readonly TModel[]): TModel[] {
+  return ownModels(sources, models).filter(one => one.expect.verdict === undefined && !one.isBase)
+}
+
+function ownModels(sources: readonly Source[], models: readonly TModel[]): TModel[] {
   const shipped = new Set(readSources(path.join(packageRoot(), 'spec')).map(one => one.text))
   const own = new Set(sources.filter(one => !shipped.has(one.text)).map(one => one.module))
-  const bases = basesIn(sources)
-  return models.filter(one => one.expect.verdict === undefined && own.has(one.module) && !bases.has(one.name))
+  return models.filter(one => own.has(one.module) && !isLibrary(one))
 }
 
-/** The names of the models that other models extend with `of`. */
-export function basesIn(sources: readonly Source[]): Set<string | undefined> {
-  const own = sources.filter(one => !isLibrary(one))
-  return new Set(own.flatMap(({ text }) => [...text.matchAll(/^model \w+ of (\w+)/gm)].map(one => one[1])))
+function baseNotes(models: readonly TModel[]): string[] {
+  return models.flatMap(({ name, isBase }) => (isBase ? `${name} is not explored because it is a base model` : []))
 }

@@ -3,6 +3,7 @@ import { contentsOf } from '../../formats/input/archive.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { type SupportKind, supportKind } from '../../formats/input/support.ts'
 import { lossyTextIn, textIn } from '../../formats/input/text.ts'
+import type { Case } from '../../report/junit.ts'
 import { newestCib } from '../shared/newest-cib.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes, misuse } from '../shared/verdict-code.ts'
@@ -16,7 +17,7 @@ const checkedKinds: readonly (SupportKind | undefined)[] = ['status', 'cib', 'co
 export async function checkSupport(
   given: readonly string[],
   quiet: boolean,
-  check: (files: readonly string[]) => Promise<number>,
+  check: (files: readonly string[], cases: readonly Case[]) => Promise<number>,
 ): Promise<number> {
   const { files, gaps } = await contentsOf(given, name => checkedKinds.includes(supportKind(name)))
   const problems = [...gaps]
@@ -46,9 +47,17 @@ export async function checkSupport(
   else {
     const now = troublesIn(statuses)
     ;(quiet ? process.stderr : process.stdout).write(statusText(now))
-    codes.push(exitCodes[verdictOf(now)], await check(chosen))
+    const cases = [
+      archiveCase('files', problems.length === 0, problems.join('\n')),
+      archiveCase('status', verdictOf(now) === 'holds', statusText(now)),
+    ]
+    codes.push(exitCodes[verdictOf(now)], await check(chosen, cases))
   }
   return [misuse, exitCodes.violated, exitCodes.incomplete, exitCodes.vacuous].find(one => codes.includes(one)) ?? 0
+}
+
+function archiveCase(name: string, isFine: boolean, details: string): Case {
+  return { suite: 'archive', name, status: isFine ? 'ok' : 'FAILED', title: `the ${name} in the archive`, details }
 }
 
 function settingsIn(text: string): string {

@@ -4,7 +4,19 @@ export const newProject: Verb = new Verb('new <folder>', 'create a project for y
   .option(...json)
   .action(async (folder, options) => setExitCode((await import('../new.ts')).run(folder, options)))
 
-export const test: Verb = new Verb('test', "check a project's models, scenarios, mutants and traces", 'muster test')
+export const test: Verb = new Verb(
+  'test',
+  "check a project's models, scenarios, mutants and traces",
+  'muster test',
+  'muster test --report junit=reports/junit.xml --report html=reports/counterexample.html',
+)
+  .option('--skip <model>', 'leave out this model; may be repeated', repeated)
+  .option(
+    '--max-states <n>',
+    'fail a search after this many states (default: 2 million, or twice what it expects)',
+    wholeNumber,
+  )
+  .option('--report <format[=file]>', 'junit, sarif, json, html, itf, shiviz or mermaid; may be repeated', repeated)
   .option('--app <module>', 'for traces: JavaScript module that exports `externs`')
   .option('--map <file>', "for traces: mapping from a program's names to those of the spec")
   .option(...spec)

@@ -7,28 +7,38 @@ import { readLedger, warnsOfInvariants } from '../../evidence/ledger.ts'
 import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import { clearProgress, exploreModel, ink } from '../../explore-runner/explore-models.ts'
+import { type Result, relative } from '../../explore-runner/reports.ts'
 import { isLibrary } from '../../lang/library.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
 import { checkText, count } from '../../report/check-text.ts'
-import { warningText } from '../../report/scenarios.ts'
+import type { Case } from '../../report/junit.ts'
+import { scenarioCase, warningText } from '../../report/scenarios.ts'
 import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { runScenario } from '../../simulate/scenario.ts'
 import { linkMachines, type Source, specFolder } from '../../spec-loader/load.ts'
-import { basesIn, maxDefaultStates, timedRuns } from '../check/selection.ts'
+import { withDefaultExpectation } from '../check/expectation.ts'
+import { statesFor } from '../check/ledger-checks.ts'
+import { timedRuns } from '../check/selection.ts'
 import { checkTraceFiles, type TraceOptions } from '../conform/traces.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
-export interface Outcome {
-  readonly status: 'ok' | 'FAILED' | 'skipped'
-  readonly title: string
-  /** Shown if it failed. */
-  readonly details?: string
-  readonly warning?: string | undefined
+export interface TestOptions extends TraceOptions {
+  /** The names of the models to leave out. */
+  readonly skip?: readonly string[]
+  readonly maxStates?: number
 }
 
-const outcome = (ok: boolean, title: string, ...details: readonly string[]): Outcome => ({
+/** Its `details` are shown if it failed. */
+export interface Outcome extends Case {
+  readonly warning?: string | undefined
+  /** The result of a model's search, which reports show by its properties. */
+  readonly search?: Result
+}
+type Tested = Omit<Outcome, 'suite' | 'name'>
+
+const outcome = (ok: boolean, title: string, ...details: readonly string[]): Tested => ({
   status: ok ? 'ok' : 'FAILED',
   title,
   details: details.join('\n'),
@@ -38,54 +48,63 @@ const outcome = (ok: boolean, title: string, ...details: readonly string[]): Out
 export async function* outcomesOf(
   program: TProgram,
   sources: readonly Source[],
-  options: TraceOptions,
+  options: TestOptions,
 ): AsyncGenerator<Outcome> {
   const own = [...program.modules.values()].filter(one => !isLibrary(one))
-  const bases = basesIn(sources)
   const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
   const ledger = readLedger(file)
-  if (typeof ledger === 'string') yield { status: 'skipped', title: `${file}: ${ledger}` }
+  if (typeof ledger === 'string') yield { suite: 'project', name: file, status: 'skipped', title: `${file}: ${ledger}` }
   for (const model of own.flatMap(one => one.models)) {
-    const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
+    const named = { suite: 'models', name: model.name, at: { file: relative(model.file), line: model.span.line } }
+    const skipped = (why: string): Outcome => ({ ...named, status: 'skipped', title: `model ${model.name}: ${why}` })
     const walks = model.expect.verdict === undefined && typeof ledger !== 'string' ? walksIn(ledger, model) : []
-    if (walks.length > 0) yield* walks.map(check => testByWalks(check, program))
-    else if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base model without `expect`')
-    else if ((model.expect.distinct ?? 0) > maxDefaultStates)
-      yield skipped('large; `muster check --nightly` explores it')
-    else yield model.world.running ? testBySimulation(model, program) : testBySearch(model, program)
+    if (options.skip?.includes(model.name)) yield skipped('left out by --skip')
+    else if (walks.length > 0)
+      yield* walks.map(check => ({ ...named, name: check.name, ...testByWalks(check, program) }))
+    else if (model.isBase) yield skipped('a base model')
+    else if (model.world.running) yield { ...named, ...(await testBySimulation(model, program)) }
+    else yield { ...named, ...(await testBySearch(model, program, options)) }
   }
   const machineOf = await linkMachines(program)
   for (const scenario of own.flatMap(one => one.scenarios)) {
     const result = runScenario(scenario, { program, machineOf, warnsOfInvariants: warnsOfInvariants(ledger) })
-    const title = `scenario "${scenario.title}"`
-    if (result.ok) yield { ...outcome(true, title), warning: result.warning && warningText(result.warning) }
-    else {
-      const { file, line, why, values } = result.failure
-      yield outcome(false, title, `${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`))
+    yield {
+      details: '',
+      ...scenarioCase(result),
+      warning: result.ok ? result.warning && warningText(result.warning) : undefined,
     }
   }
-  for (const mutant of own.flatMap(one => one.mutants)) yield testMutant(mutant, sources)
+  for (const mutant of own.flatMap(one => one.mutants)) {
+    const at = { file: relative(mutant.file), line: mutant.decl.span.line }
+    yield { suite: 'mutants', name: mutant.name, at, ...testMutant(mutant, sources) }
+  }
   const traces = path.relative('.', path.join(options.spec ?? specFolder(), '..', 'traces')) || '.'
-  for (const { name, files } of runsIn(traces)) yield testTrace(name, files, options)
+  for (const { name, files } of runsIn(traces))
+    yield { suite: 'traces', name, at: { file: files[0] ?? name, line: 1 }, ...(await testTrace(name, files, options)) }
 }
 
-async function testBySearch(model: TModel, program: TProgram): Promise<Outcome> {
+async function testBySearch(model: TModel, program: TProgram, options: TestOptions): Promise<Tested> {
   // An edit may have made the state space infinite, so the search is bounded.
-  const result = await exploreModel(model, program, await linkMachines(program), { maxStates: 2 * maxDefaultStates })
+  const { maxStates = statesFor(model) } = options
+  const result = withDefaultExpectation(
+    model,
+    await exploreModel(model, program, await linkMachines(program), { maxStates }),
+  )
   clearProgress()
   if (result.refused.length > 0) return outcome(false, `model ${model.name}`, ...result.refused)
   const { verdict, distinct } = result.report
-  const ok = result.unmet.length === 0 && verdict === (model.expect.verdict ?? 'holds')
+  const ok = result.unmet.length === 0
   const title = `model ${model.name}: ${verdict}${ok && verdict !== 'holds' ? ' as expected' : ''}, ${count(distinct)} states`
-  return outcome(ok, title, ...result.unmet, ...result.notes, checkText(result.report, result.cpuSeconds, ink()))
+  const text = checkText(result.report, result.cpuSeconds, ink())
+  return { ...outcome(ok, title, ...result.unmet, ...result.notes, text), search: { model, result } }
 }
 
-function testByWalks(check: Check, program: TProgram): Outcome {
+function testByWalks(check: Check, program: TProgram): Tested {
   const { unmet } = observe(check, new Instrumented(program))
   return outcome(unmet.length === 0, `${check.name}: ${unmet.length === 0 ? 'no violation' : 'violated'}`, ...unmet)
 }
 
-async function testBySimulation(model: TModel, program: TProgram): Promise<Outcome> {
+async function testBySimulation(model: TModel, program: TProgram): Promise<Tested> {
   const closed = close(model, program, await linkMachines(program))
   const refused = [...closed.refused, ...whyNotRun(closed), ...whyNotChecked(closed)]
   if (refused.length > 0) return outcome(false, `model ${model.name}`, ...refused)
@@ -99,7 +118,7 @@ async function testBySimulation(model: TModel, program: TProgram): Promise<Outco
   )
 }
 
-function testMutant(mutant: TMutant, sources: readonly Source[]): Outcome {
+function testMutant(mutant: TMutant, sources: readonly Source[]): Tested {
   const title = `mutant ${mutant.name}`
   const errors = mutated(sources, mutant).diagnostics.filter(one => one.severity === 'error')
   if (errors.length > 0)
@@ -139,7 +158,7 @@ function runsIn(folder: string): { readonly name: string; readonly files: readon
   ].filter(one => one.files.length > 0)
 }
 
-async function testTrace(name: string, files: readonly string[], options: TraceOptions): Promise<Outcome> {
+async function testTrace(name: string, files: readonly string[], options: TraceOptions): Promise<Tested> {
   const expected = /\.(rejected|undetermined)(\.|$)/.exec(path.basename(name))?.[1] ?? 'accepted'
   const found = await checkTraceFiles(files, options)
   if (typeof found === 'string') return outcome(false, `trace ${name}`, found)

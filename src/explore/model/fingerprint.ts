@@ -5,7 +5,15 @@ import type { TExpr, TMachine, TModel, TProgram } from '../../lang/typed.ts'
  * Locations, comments and the expected result do not affect a search, and a checkpoint compares the settings by their values. Any other
  * field counts, including one that is added later. A change of the typed tree thus refuses the checkpoints of earlier releases.
  */
-const irrelevant: ReadonlySet<string> = new Set(['span', 'file', 'module', 'doc', 'expect', 'hasFormerDefaults'])
+const irrelevant: ReadonlySet<string> = new Set([
+  'span',
+  'file',
+  'module',
+  'doc',
+  'expect',
+  'isBase',
+  'hasFormerDefaults',
+])
 
 /** A machine's `hash` covers its text, but not which declaration each imported name means. Its `tree` does. */
 export type MachinesBy = 'hash' | 'tree'

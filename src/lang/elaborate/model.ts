@@ -158,6 +158,7 @@ export function elaborateModel(
     file: module.file,
     span: decl.span,
     doc: decl.doc,
+    ...(decl.isBase && { isBase: true }),
     groups,
     ...(last('deployed').length > 0 && { isDeployed: true }),
     monitors,

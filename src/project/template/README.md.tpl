@@ -5,7 +5,7 @@ A lock service, written with Muster. The protocol is `spec/lock.mu`, the applica
 | command | what it does |
 |---|---|
 | `npm install` | installs Muster from `vendor/`, and TypeScript |
-| `npm test` | checks the models, plays the scenarios, tries the mutants, rechecks `traces/`, and simulates the application |
+| `npm test` | checks the models, plays the scenarios, tries the mutants, rechecks `traces/`, and simulates the application; `reports/` gets a JUnit file and the counterexamples |
 | `npm start` | runs the three nodes on this machine until Ctrl-C; `npm start -- 2` runs node 2 alone |
 | `npx muster conform .muster/*.jsonl` | checks the traces of these nodes against the spec |
 | `npm run record` | records `traces/lock.jsonl` again, after the protocol has changed |

@@ -15,3 +15,8 @@ jobs:
       - run: npx muster fmt --check
       - run: npx muster gen --check
       - run: npm test
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: reports
+          path: reports/
