@@ -41,7 +41,6 @@ import { policy } from './policy/suite.ts'
 import { policyTables } from './policy/tables-suite.ts'
 import { incidents } from './posted/incidents-suite.ts'
 import { postedLogs } from './posted/suite.ts'
-import { previousRelease } from './previous-release/suite.ts'
 import { programs } from './programs/suite.ts'
 import { project } from './project/suite.ts'
 import { quorumCaptures } from './quorum/captures-suite.ts'
@@ -129,7 +128,6 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'policy-tables': policyTables,
   'tool-states': toolStates,
   'policy-scenarios': policyScenarios,
-  'previous-release': previousRelease,
   'cib-texts': cibTexts,
   'pcs-commands': pcsCommands,
   'cib-round-trip': cibRoundTrip,
@@ -193,15 +191,7 @@ const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['resources-on-satellites', 'views', 'cts', 'rpm'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
-  ...[
-    'verdicts-mutants',
-    'explanations',
-    'planted-drawn',
-    'policy-scenarios',
-    'tool-states',
-    'pcs-commands',
-    'previous-release',
-  ],
+  ...['verdicts-mutants', 'explanations', 'planted-drawn', 'policy-scenarios', 'tool-states', 'pcs-commands'],
 ]
 
 export interface Options {
