@@ -210,9 +210,7 @@ const rollingUpgrade: Scenario['play'] = async (checks, folder) => {
     const upgrade = (member: string): Promise<void> =>
       members.stop(member, 'SIGTERM').then(() => registry.start(member))
     for (const one of addresses) registry.write(one, addresses)
-    await Promise.all(
-      addresses.map(one => registry.start(one, ['--registry'], path.join(built, 'dist/src/cli/main.js'))),
-    )
+    await Promise.all(addresses.map(one => registry.start(one, [], path.join(built, 'dist/src/cli/main.js'))))
     await members.ask(a, { do: 'ticket-grant', ticket: 'shop' })
     await members.ownedBy(a)
     await members.keeps(a, () => upgrade(b))
@@ -237,14 +235,16 @@ const rollingUpgrade: Scenario['play'] = async (checks, folder) => {
   })
 }
 
-/** Members of the previous release run booth's protocol, its default. They move to a registry one by one, the owner last. */
+/** Members of the previous release run booth's protocol. They move to a registry one by one, the owner last. */
 const moveToRegistry: Scenario['play'] = async (checks, folder) => {
   const built = await builtRelease(previousCommit)
   chmodSync(path.dirname(built), 0o755)
   await Members.with(checks, folder, async members => {
     const registry = new Registry(members, checks)
     for (const one of addresses) registry.write(one, addresses)
-    await Promise.all(addresses.map(one => registry.start(one, [], path.join(built, 'dist/src/cli/main.js'))))
+    await Promise.all(
+      addresses.map(one => registry.start(one, ['--booth-protocol'], path.join(built, 'dist/src/cli/main.js'))),
+    )
     await members.ask(a, { do: 'ticket-grant', ticket: 'shop' })
     await members.ownedBy(a)
     await members.keeps(a, async () => {

@@ -22,13 +22,12 @@ export const builtRelease: (commit: string) => Promise<string> = memoised(async 
 })
 
 /** The commit of the release before this one, the only one with which daemons of this checkout can work together. */
-export const previousCommit = '38caf165'
+export const previousCommit = 'c7cd0eb30'
 
-/** Builds the Debian package of the previous release, and returns its file. That release looks for the licence of Node.js above the program. */
+/** Builds the Debian package of the previous release, and returns its file. */
 export async function previousPackage(): Promise<string> {
-  const [release, runtime] = [await builtRelease(previousCommit), temporaryFolder()]
-  const script = 'install -D "$3" "$2/bin/node"; cp "$4" "$2/LICENSE"; "$2/bin/node" dist/src/project/build-deb.js'
-  await runIn(release, script, runtime, process.execPath, forTests(runtime).nodeLicence as string)
+  const release = await builtRelease(previousCommit)
+  await runIn(release, 'MUSTER_NODE_LICENSE=$2 npm run deb', forTests(temporaryFolder()).nodeLicence as string)
   return globSync(path.join(release, 'dist/*.deb'))[0] as string
 }
 

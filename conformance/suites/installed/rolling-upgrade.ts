@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import { protocolVersion } from '../../../gen/cluster/versions.ts'
+import { oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { installedMuster } from '../../lab/hosts/installed.ts'
 import { web, withWitness } from '../services/cib.ts'
@@ -58,13 +58,13 @@ async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number, nextPr
   await c.served(...c.hosts)
 }
 
-/** From a real build of 0.7.0, which has controller protocol 11. */
+/** From a real build of the previous release. */
 const fromPrevious: Scenario = {
   name: 'rolling_from_previous',
   nodes: [3],
   async run(c) {
     const previous = new Cluster(c.lab, installedMuster('previous', await builtRelease(previousCommit)))
-    await upgradeInTurn(previous, c, 11, protocolVersion)
+    await upgradeInTurn(previous, c, oldestProtocol, protocolVersion)
     return { fenced: [c.last] }
   },
 }

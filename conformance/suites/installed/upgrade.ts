@@ -64,20 +64,20 @@ function upgrade(commit: string): Scenario {
   }
 }
 
-/** A node of 0.6.0 is in the ring from its beginning. Resources start and a lost node is fenced only once that node is upgraded. */
+/** A node of 0.7.0 is in the ring from its beginning. Resources start and a lost node is fenced only once that node is upgraded. */
 const incompatibleMember: Scenario = {
   name: 'incompatible_member',
   nodes: [3],
   async run(c) {
     const [one, two, three] = c.hosts as [Host, Host, Host]
-    const old = new Cluster(c.lab, muster('0.6.0', await builtRelease('eee2db0e')))
+    const old = new Cluster(c.lab, muster('0.7.0', await builtRelease('38caf165')))
     await c.install(withWitness(web(3), 'db', 3))
     // Only the trace stores are checked.
     for (const host of c.hosts) writeFileSync(host.disk('etc/default/muster'), '')
     const isPassive = (): boolean =>
       c.lab.power.requests.length === 0 && c.lab.active('db').length === 0 && c.lab.active('http').length === 0
     const namesOldNode = (host: Host): Promise<void> =>
-      prints(c, host, 'muster resource status', /^(?=[\s\S]*op3 runs an incompatible release)(?=[\s\S]*0\.7\.0)/)
+      prints(c, host, 'muster resource status', /^(?=[\s\S]*op3 runs an incompatible release)(?=[\s\S]*0\.8\.0)/)
 
     // In this order, every quorate ring has the old node.
     await old.start(three)

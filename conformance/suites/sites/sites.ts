@@ -85,7 +85,7 @@ export class Sites {
       'timeout = 500ms',
       'retries = 3',
       ...(layout.manual ? ['mode = manual'] : []),
-      ...(layout.earlier ? [`acquire-after = ${stopSeconds}`] : []),
+      ...(firstCommits.includes(layout.earlier ?? '') ? [`acquire-after = ${stopSeconds}`] : []),
     ]
     this.lab.write(
       'booth.conf',
@@ -168,9 +168,8 @@ export class Sites {
   }
 
   async startMember(host: Host): Promise<void> {
-    const flag = this.runsFirstRelease(host) ? '--cib' : '--site-state'
-    const ofEarlier = this.#outdated.has(host) ? ['--registry', flag, '/var/lib/muster'] : []
-    const options = ['--config', '/run/lab/booth.conf', '--state', memberState, ...ofEarlier]
+    const ofFirst = this.runsFirstRelease(host) ? ['--registry', '--cib', '/var/lib/muster'] : []
+    const options = ['--config', '/run/lab/booth.conf', '--state', memberState, ...ofFirst]
     await this.awaitMember(host, ...this.cliOf(host), 'node', ...options)
   }
 
