@@ -67,7 +67,7 @@ machine AttributeCalls {
 stack Attributed = RoomPort, FragileDisk, PromptDisk, Replicator, Attributes, FenceScheduler, Fencer, Controller,
   Executor, Trials, AttributeCalls
 
-model AttributeRules {
+base model AttributeRules {
   nodes members: 2 of Attributed {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: unscored(promotable(sized(2), false)), comparesPlans: false },

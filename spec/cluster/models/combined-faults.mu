@@ -13,7 +13,7 @@ use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequ
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
   Unplug, Kill, KillAll, twoSupplies, outdatedList
 
-model ClusterGuarantees {
+base model ClusterGuarantees {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: sized(3), comparesPlans: false },

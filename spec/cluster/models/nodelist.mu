@@ -153,7 +153,7 @@ monitor Silence {
 
 fn founders(): Cluster = Cluster(source: "", cib: trial(["a", "b", "d"], true, []), hosts: { 1: 0, 2: 1, 4: 2 })
 
-model NodelistRules {
+base model NodelistRules {
   nodes old: 2 of ListedNode {
     Nodelist { listing: original },
     Controller { initial: founders(), comparesPlans: false },

@@ -9,7 +9,7 @@ use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, LoseToken, Part, Ki
 use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
   withSatellite
 
-model RemoteRules {
+base model RemoteRules {
   nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 2 of Adopting {

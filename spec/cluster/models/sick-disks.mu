@@ -10,7 +10,7 @@ use cluster/models/edits: Write, Writer
 
 stack AnyDiskWriters = RoomPort, AnyDisk, Replicator, Writer
 
-model SickDiskRules {
+base model SickDiskRules {
   nodes members: 3 of AnyDiskWriters {
     RoomPort { room: 4, quorum: 2 },
     AnyDisk { hangsAt: { 3 } },

@@ -8,7 +8,7 @@ use cluster/models/world: Controlled, ExecutorRules, Die, Fail, Break, Command, 
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Mend
 
 /// Three nodes, a resource that may run on each, and fencing.
-model ClusterRules {
+base model ClusterRules {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: cluster(true, []), comparesPlans: false },

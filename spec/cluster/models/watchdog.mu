@@ -165,7 +165,7 @@ machine WatchdogChip {
 stack SelfFencer = WatchdogPeers, Watchdog, WatchdogWitness, WatchdogChip
 stack ResetWitness = WatchdogPeers, WatchdogWitness
 
-model WatchdogRules {
+base model WatchdogRules {
   nodes target: 1 of SelfFencer {
     WatchdogPeers { all: nodes },
     Watchdog { device: 2s, lease: 2s },

@@ -60,7 +60,7 @@ fn isEligible(n: Suffering): bool =
     and n.own.failures == []
 
 /// A pair undergoes any two faults, while one node changes the parameters of the resource and the other goes into standby.
-model WidePairRules of DeployedRules {
+base model WidePairRules of DeployedRules {
   nodes members: 2 of Suffering {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: sized(2) },
@@ -91,7 +91,7 @@ model WidePair of WidePairRules {
 }
 
 /// Three nodes with a promotable clone undergo any two faults, while one of them changes its parameters. No node returns.
-model WideTrioRules of WidePairRules {
+base model WideTrioRules of WidePairRules {
   nodes members: 3 {
     RoomPort { room: 4, quorum: 2, all: 0 },
     Controller { initial: promotable(sized(3), false) },

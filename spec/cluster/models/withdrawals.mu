@@ -90,7 +90,7 @@ monitor BeginsWithLease {
 stack Delaying = RoomPort, ControllerWords, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
   Controller, Executor, DelayedAgent, Console
 
-model WithdrawalRules {
+base model WithdrawalRules {
   nodes members: 1 of Delaying {
     RoomPort { room: 2, quorum: 1, all: 1, general: true },
     Controller { initial: sized(1), comparesPlans: false },

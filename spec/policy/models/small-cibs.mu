@@ -78,7 +78,7 @@ fn promotable(): list<Fact> =
   ]
 
 /// The properties of every shape.
-model PolicyRules {
+base model PolicyRules {
   nodes 1 of CibChoosers { shape: [[[Primitives(["a"])]]] }
   world {
     operator ChooseFacts at any node

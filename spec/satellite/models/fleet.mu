@@ -97,7 +97,7 @@ monitor Unskipped {
 }
 
 /// Two parents, each of which has quorum alone, and two satellites in one group.
-model SatelliteFleetRules of SatelliteRules {
+base model SatelliteFleetRules of SatelliteRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 5, quorum: 1 },
     Parent { satellites: { 3: [], 4: [] }, window: 1 }

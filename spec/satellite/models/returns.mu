@@ -5,7 +5,7 @@ use satellite/models/fleet: SatelliteFleetRules, Presence
 use satellite/models/satellite: ModelParents, SendNote, Bonds, Forwarded, Beyond, Whole
 
 /// Two parents, each of which has quorum alone, and one satellite with a process in a group.
-model SatelliteReturnRules of SatelliteFleetRules {
+base model SatelliteReturnRules of SatelliteFleetRules {
   nodes parents: 2 of ModelParents {
     OrderPort { order: 4, quorum: 1, rejoins: true },
     Parent { satellites: { 3: [] } }

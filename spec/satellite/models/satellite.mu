@@ -269,7 +269,7 @@ monitor Whole {
 fn sentBy(n: Node, all: list<NoteId>): list<NoteId> = [x for x in all where x.from == n]
 
 /// Three parents and two satellites: a parent dies, or its connection to a satellite breaks.
-model SatelliteRules {
+base model SatelliteRules {
   nodes parents: 3 of ModelParents { OrderPort { order: 6, quorum: 2 }, Parent { satellites: { 4: [1], 5: [2] } } }
   nodes satellites: 2 of ModelSatellites
   nodes order: 1 of Orders { all: { 1, 2, 3 } }

@@ -4,7 +4,7 @@ use satellite/models/contracts/connections: ConnectionRules
 use satellite/models/satellite: SendTwoNotes
 
 /// The satellite and the second parent send two messages each. A connection breaks and the first parent crashes, each at any moment.
-model WideSatelliteRules of ConnectionRules {
+base model WideSatelliteRules of ConnectionRules {
   nodes satellites { AnyConnection { late: {} } }
   world {
     cuts <= 1

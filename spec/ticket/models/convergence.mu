@@ -11,7 +11,7 @@ use ticket/models/sites: FirstGrant
 
 stack GrantedOnce = Ticket, FirstGrant
 
-model ConvergenceRules {
+base model ConvergenceRules {
   nodes members: 3 of GrantedOnce {
     Ticket {
       sites: { 1, 2 },
@@ -45,7 +45,7 @@ model ConvergenceRules {
 }
 
 /// Sites that know of no owner keep asking, as daemons do.
-model InquiryRules of ConvergenceRules {
+base model InquiryRules of ConvergenceRules {
   nodes members { Ticket { inquires: true } }
 }
 

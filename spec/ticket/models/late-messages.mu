@@ -21,7 +21,7 @@ machine PromptSite {
 
 stack LateMember = Ticket, FirstGrant, PromptSite
 
-model LeaseClauses {
+base model LeaseClauses {
   nodes 2 of LateMember {
     Ticket {
       sites: { 1 },

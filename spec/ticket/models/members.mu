@@ -61,7 +61,7 @@ machine BareLease {
 
 stack BareMember = BareLease, RegistryMembers, MemberHost
 
-model MemberRules {
+base model MemberRules {
   nodes old: 3 of BareMember { MemberHost { first: three }, RegistryMembers { callsRoll: false } }
   world {
     links stream, one order

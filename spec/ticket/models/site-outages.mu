@@ -39,7 +39,7 @@ monitor Crashes {
 
 stack WatchingMember = Ticket, Candidacy, TicketWriter, SiteSurvey, CibWriter, Surveyor, FirstGrant
 
-model OutageRules {
+base model OutageRules {
   nodes first: 1 of WatchingMember {
     Ticket {
       sites: { 1, 2 },

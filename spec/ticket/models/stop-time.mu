@@ -78,7 +78,7 @@ stack TimedSite = Ticket, Forwarder, TimedCluster, FirstGrant
 stack TimedVoter = Ticket, Forwarder
 
 /// booth.conf has no `acquire-after`. The owner is cut off at any time.
-model StopRules {
+base model StopRules {
   nodes owner: 1 of TimedSite {
     Ticket {
       sites: { 1, 2 },

@@ -43,7 +43,7 @@ machine SlowService {
 stack ServingMember = Ticket, RegistryMembers, MemberHost, FirstGrant, SlowService
 
 /// The owner has the longest lease and the longest wait, and the other site the shortest. Neither knows the other's times from its file.
-model WideTicketRules {
+base model WideTicketRules {
   nodes owner: 1 of ServingMember {
     Ticket {
       sites: { 1, 2 },

@@ -74,7 +74,7 @@ fn windowOf(n: Evs): int = n.config.window
 stack Membership = Evs
 
 /// The base of all ring models. Its invariants apply to any number of nodes and any stack above the ring.
-model RingRules {
+base model RingRules {
   nodes 2 of Membership { peers: nodes, reserve: 0 }
   always recoveredFirst: forall a, b in alive: recoveredFirst(a, b)
   always storesOneRing: forall n in alive: storesOneRing(n)
@@ -88,7 +88,7 @@ model RingRules {
 }
 
 /// Adds the invariants of flow control, for simulations that send enough messages to reach its limits.
-model FlowRules of RingRules {
+base model FlowRules of RingRules {
   world {
     links datagram
     clocks running, every 1s .. 4s

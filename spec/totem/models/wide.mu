@@ -6,7 +6,7 @@ use totem/models/evs-timed: TalkingAndSaving, atRest
 use totem/models/ring-rules: RingRules
 
 /// The first member sends two messages, and is cut off at any moment. The search ends when both new rings are at rest.
-model WideRingRules of RingRules {
+base model WideRingRules of RingRules {
   nodes 3 of TalkingAndSaving {
     Evs {
       peers: nodes,

@@ -72,7 +72,7 @@ stack ConnectedParents = AnyConnection, OrderPort, AnyVerdict, SatelliteOperator
 stack ConnectedSatellites = AnyConnection, SatelliteMember, GroupUser, SatelliteTalker, Satellite
 stack ConnectedOrders = AnyConnection, Order
 
-model ConnectionRules of SatelliteRules {
+base model ConnectionRules of SatelliteRules {
   nodes parents: 2 of ConnectedParents { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [1] } } }
   nodes satellites: 1 of ConnectedSatellites { AnyConnection { late: { 1, 2 } } }
   nodes order: 1 of ConnectedOrders { Order { all: { 1, 2 } } }

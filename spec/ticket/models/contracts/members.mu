@@ -23,7 +23,7 @@ fn offered(all: list<OverAnyLease>): map<Node, Standing> =
     for n in all
   }
 
-model ListRules {
+base model ListRules {
   nodes old: 3 of OverAnyLease { MemberHost { first: three }, RegistryMembers { callsRoll: false } }
   world {
     links stream, one order
@@ -123,7 +123,7 @@ fn actual(all: list<OverAnyList>): map<Node, Standing> =
     for n in all
   }
 
-model LeaseContractRules {
+base model LeaseContractRules {
   nodes 3 of OverAnyList {
     Ticket {
       sites: { 1, 2 },

@@ -136,7 +136,7 @@ fn isUnchanged(n: VoteClients, before: Info): bool =
 fn callers(all: list<VoteClients>, caller: Node?): list<VoteClients> =
   [n for n in all where Some(n.id) == caller and not n.syncing]
 
-model CallRules {
+base model CallRules {
   nodes 2 of VoteClients { Votequorum { votes: { n: 1 for n in nodes }, steadyDevice: true } }
   world {
     views Regular, Multicast, Deliver
