@@ -160,7 +160,7 @@ describe.each([
   { release: '0.5.0', until: 1_798_831_109_320.1, bytes: 36_471 },
   { release: '0.6.0', until: 1798943595579.4, bytes: 42542 },
   { release: '0.7.0', until: 1799124231085.1, bytes: 45052 },
-  { release: '0.8.0', until: 1799515473186.3, bytes: 44917 },
+  { release: '0.8.0', until: 1799579564445, bytes: 45544 },
 ])('the state folders of $release', ({ release, until, bytes }) => {
   test.each([
     { id: 1, epochs: [5, 4, 3, 2, 1], rack: '9' },

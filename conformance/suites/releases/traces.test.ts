@@ -57,9 +57,9 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
     { name: 'a ticket that is written to a node', files: /shop$/, events: 186, byCommand: true },
   ],
   '0.8.0': [
-    { name: 'a failover', files: /^node-/, events: 2438, byCommand: true },
-    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 218, byCommand: true },
-    { name: 'a ticket that is written to a node', files: /shop$/, events: 259, byCommand: true },
+    { name: 'a failover', files: /^node-/, events: 2579, byCommand: true },
+    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 193, byCommand: true },
+    { name: 'a ticket that is written to a node', files: /shop$/, events: 244, byCommand: true },
   ],
 }
 
@@ -111,7 +111,7 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
 })
 
 test.each(
-  Object.entries({ '0.5.0': [1987, 110], '0.6.0': [2388, 224], '0.7.0': [2468, 184], '0.8.0': [2433, 257] }).flatMap(
+  Object.entries({ '0.5.0': [1987, 110], '0.6.0': [2388, 224], '0.7.0': [2468, 184], '0.8.0': [2574, 242] }).flatMap(
     ([release, [ofNodes, ofMembers]]) => [
       { release, what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: ofNodes },
       {
