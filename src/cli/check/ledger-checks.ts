@@ -13,7 +13,8 @@ export function checksOf(program: TProgram, sources: readonly Source[], ledger: 
   const plain = modelsWithoutExpect(sources, models)
   const ofModels = models.flatMap(model => {
     const walks = walksIn(ledger, model)
-    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && walks.length === 0)
+    const isMeant =
+      (model.expect.verdict !== undefined && !model.isBase) || (plain.includes(model) && walks.length === 0)
     if (model.world.running) return isMeant && walks.length === 0 ? [walksOf(model, timedRuns)] : walks
     return isMeant ? [searchOf(model), ...walks] : walks
   })

@@ -1,10 +1,13 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
+import { readLedger } from '../../evidence/ledger.ts'
 import { format } from '../../lang/format.ts'
 import { parse } from '../../lang/parse.ts'
+import { loadSpecs } from '../../spec-loader/load.ts'
 import { folderWith, runCapturingOutput } from '../../spec-loader/testing/folder.ts'
 import { run as testProject } from '../test/project.ts'
 import { run as check } from './check.ts'
+import { checksOf } from './ledger-checks.ts'
 
 const counter = (marker: string, derived: string): string => `signal Go
 machine Counter {
@@ -36,6 +39,13 @@ test.each([tested, checked])('a base model is left out and named, but not those 
 
 test('a base model is checked when it is named', async () => {
   expect((await checked(counter('base', known), 'Main')).code).toBe(1)
+})
+
+test('the evidence leaves out a base model, even if it has an `expect` for others to inherit', async () => {
+  const spec = specOf(counter('base', '').replace('always small', `${known}  always small`))
+  const { program, sources } = await loadSpecs(spec)
+  const checks = checksOf(program, sources, readLedger(path.join(spec, 'evidence.json')))
+  expect(checks.map(one => one.name)).toEqual(['Derived'])
 })
 
 test('formatting keeps the marker of a base model', () => {
