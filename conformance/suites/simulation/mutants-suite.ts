@@ -28,7 +28,8 @@ const runsPerProgram = 100
 /**
  * Measures how many known faults of the controller and of tickets the steered search finds from fresh seeds. The search runs on specs
  * with all mutants at once, and knows only their coverage. A mutant counts as found, and is taken out, when a run violates a property
- * with that mutant alone, and none with the shipped specs. A violation with the shipped specs fails the suite.
+ * with that mutant alone, and none with the shipped specs. Such a violation with the shipped specs fails the suite. Lapses of
+ * availability end no run, and are left to the suite `simulation`.
  *
  * The search ends when enough mutants are found. MUSTER_RUNS limits its runs, MUSTER_SEED selects the range of seeds, and
  * MUSTER_SCENARIOS selects other mutants than `knownFaults`, all of which have to be found.

@@ -8,10 +8,12 @@ import { cli, muster } from '../../testing/muster.ts'
 
 const files = ['--config', 'conformance/examples/two-nodes.conf', '--cib', 'conformance/examples/cib/trial.xml']
 const command = ['simulate', 'cluster', ...files, '--seed', '1', '--duration', '10']
+/** Such runs check only the gate, so the known lapses of availability give no counterexample. */
+const withoutLapses = '--faulty-scheduler'
 
 test.each([
-  ['seeds', ['--runs', '4'], { runs: 4 }],
-  ['steered runs', ['--runs', '20', '--steer'], { runs: 20, features: expect.any(Number) }],
+  ['seeds', ['--runs', '4'], { runs: 4, found: { violation: { property: 'neverFalselyCalm' } } }],
+  ['steered runs', ['--runs', '20', '--steer', withoutLapses], { runs: 20, features: expect.any(Number) }],
   ['a finding', ['--runs', '50', '--mutant', 'TakesSilenceForDeath'], { found: expect.any(Object) }],
 ])('the result of %s does not depend on the number of workers', async (_, more, expected) => {
   const result = async workers => JSON.parse((await muster(...command, ...more, '--json', '--workers', workers)).stdout)
@@ -26,7 +28,7 @@ test.each([
 ])(
   'a long run shows its progress in a log, and reports its seeds after %s, with %s workers',
   async (signal, workers) => {
-    const child = spawn(process.execPath, [cli, ...command, '--runs', '1000000', '--workers', workers])
+    const child = spawn(process.execPath, [cli, ...command, withoutLapses, '--runs', '1000000', '--workers', workers])
     let stdout = ''
     child.stdout.on('data', data => (stdout += data))
     for await (const data of child.stderr.iterator({ destroyOnReturn: false }))

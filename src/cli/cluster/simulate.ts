@@ -1,6 +1,6 @@
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { shellWord } from '../../core/shell.ts'
-import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
+import { availabilityLines, counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
 import { ConfigurationError } from '../../simulate/cluster/daemons.ts'
 import { runSchedule } from '../../simulate/cluster/run.ts'
@@ -61,10 +61,13 @@ async function simulate(options: SimulateOptions): Promise<number> {
   const lines = options.json
     ? [JSON.stringify({ version: 1, kind: 'simulated', seed, ...result }, null, 2)]
     : [
-        ...(options.logs && (found || !interrupted) ? await logsOf(campaign, seed + result.runs - 1, found?.log) : []),
+        ...(options.logs && (found || !interrupted)
+          ? await logsOf(campaign, found?.seed ?? seed + result.runs - 1, found?.log)
+          : []),
         tallyText(seed, result),
+        ...availabilityLines(result),
         ...(found ? counterexampleLines(found, command) : ['no violation']),
-        ...(interrupted && !found
+        ...(interrupted
           ? [
               `interrupted after ${result.runs} of ${runs} runs${steered ? '' : `: continue with --seed ${seed + result.runs}`}`,
             ]

@@ -49,6 +49,9 @@ export const longestName = 62
 const maxMembers = 16
 const maxFindings = 100
 const ignored = new Set(['name', 'debug', 'site-user', 'site-group', 'arbitrator-user', 'arbitrator-group'])
+const globalKeys = ['site', 'arbitrator', 'ticket', 'port', 'transport', 'authfile', 'maxtimeskew']
+/** Every key that a booth.conf may have. */
+export const boothKeys: readonly string[] = [...ticketKeys, ...ignored, ...globalKeys]
 
 /** Reads a booth.conf as boothd 1.0 does. Each line that boothd rejects is an error, and with any error `conf` is undefined. */
 export function readBoothConf(
@@ -140,18 +143,7 @@ export function readBoothConf(
 
 function lowerCaseHint(key: string): string | undefined {
   const lower = key.toLowerCase()
-  const all = [
-    ...ticketKeys,
-    ...ignored,
-    'site',
-    'arbitrator',
-    'ticket',
-    'port',
-    'transport',
-    'authfile',
-    'maxtimeskew',
-  ]
-  return lower !== key && all.includes(lower) ? `keys are written in lower case: ${lower}` : undefined
+  return lower !== key && boothKeys.includes(lower) ? `keys are written in lower case: ${lower}` : undefined
 }
 
 /** Distinguishes a booth.conf from a corosync.conf: it has assignments and no sections. */

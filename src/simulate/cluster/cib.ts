@@ -71,7 +71,8 @@ export function factsOf(site: SiteSetup): CibFacts {
   const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === tags.RscTicket ? [one._1.ticket] : [])))
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
   const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
-  const noQuorumPolicy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'
+  const policy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'
+  const noQuorumPolicy = policy === 'fence' ? 'suicide' : policy
   const devices = entries.flatMap(one => (one.class === 'stonith' ? [one.name] : []))
   const times = stopTimes(input, { ringMs: membershipTime(site), isPacemaker: false })
   const stopTime = Math.max(0, ...times.values().map(one => needOf(one).time))
@@ -163,6 +164,18 @@ export function serialOf(cib: string): number {
 /** The serial number of the version that defined the agent and parameters which the resource has in this version. */
 export function definitionOf({ serial, edit }: Version, resource: string): number {
   return edit?.resource === resource && (edit.how === 'reconfigure' || edit.how === 'change-agent') ? serial : 0
+}
+
+/** Replaces each element of a site's CIB by the result of `edit`, innermost first. */
+export function withEditedCib(site: SiteSetup, edit: (element: Tag) => Tag): SiteSetup {
+  const edited = ({ name, attributes, children }: Tag): Tag => edit(tag(name, attributes, children.map(edited)))
+  return { ...site, cib: printXml(edited(readCib(site.cib, 'CIB').root as Element)) }
+}
+
+/** An edit that appends children to the elements with these names, or with these ids after a `#`. */
+export function appending(additions: Readonly<Record<string, readonly Tag[]>>): (element: Tag) => Tag {
+  return ({ name, attributes, children }) =>
+    tag(name, attributes, [...children, ...(additions[name] ?? []), ...(additions[`#${attributes.id}`] ?? [])])
 }
 
 /** A set of name-value pairs. */

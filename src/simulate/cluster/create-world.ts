@@ -49,6 +49,7 @@ export function createWorld(
     faults: new Set(),
     pastFaults: new Map(),
     observers: [],
+    lapses: [],
     log: (source, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${source}: ${text}`),
   }
   const drift = r.pick([0, 0.01])

@@ -11,6 +11,7 @@ import type { MemberStatus } from '../../runtime/tickets/member.ts'
 import type { TicketStatus } from '../../runtime/tickets/status.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { maintenanceMark } from './cib.ts'
+import { mainTicket } from './setup.ts'
 import { isRunning, type Machine, type Site } from './world.ts'
 
 /* These functions read the daemons' own state. The simulation never uses them to learn where a resource runs. */
@@ -101,14 +102,19 @@ export function attributeAt({ processes, nodeid }: Machine, name: string): strin
 }
 
 /** The ticket's status at this site's member, if the member and a node both run on one machine. */
-export function ticketAt({ machines }: Site): TicketStatus | undefined {
+export function ticketAt({ machines }: Site, ticket: string = mainTicket): TicketStatus | undefined {
   const member = machines.find(one => isRunning(one, 'booth') && isRunning(one, 'node'))
-  return (member?.processes.get('booth')?.daemon?.status() as MemberStatus | undefined)?.tickets[0]
+  return member && ticketOn(member, ticket)
+}
+
+export function ticketOn({ processes }: Machine, ticket: string): TicketStatus | undefined {
+  const status = processes.get('booth')?.daemon?.status() as MemberStatus | undefined
+  return status?.tickets.find(one => one.ticket === ticket)
 }
 
 /** In the CIB's map of tickets, `true` means standby. */
-export function hasGrant(machine: Machine): boolean {
-  return clusterAt(machine)?.cib.tickets.get('shop') === false
+export function hasGrant(machine: Machine, ticket: string = mainTicket): boolean {
+  return clusterAt(machine)?.cib.tickets.get(ticket) === false
 }
 
 /** Whether its ring has no CIB, may lack the newest one, or has rivals. */

@@ -19,7 +19,7 @@ import { startMember } from '../../runtime/tickets/member.ts'
 import { nodeCib } from '../../runtime/tickets/node-cib.ts'
 import { UnreadableCluster } from '../../runtime/tickets/site.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
-import { controllerMachines, controllerParentMachines } from '../../spec-loader/stacks.ts'
+import { controllerMachines, controllerParentMachines, corosyncMachines } from '../../spec-loader/stacks.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { withSeededKey } from './foreign-state.ts'
 import { agentsOf } from './hosts/agents.ts'
@@ -51,6 +51,7 @@ export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
+const corosyncFolder = '/var/lib/corosync'
 const observedInputs = [tags.FenceAgentResult, tags.AgentExited, 'ParametersCompared']
 
 /** Thrown when a configuration or an option of the simulation is invalid. */
@@ -75,6 +76,7 @@ export function supervisor(world: World, spec: Spec): () => void {
   }
   for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
   if (world.setup.booth?.floating) runFloating(world, spec)
+  watchStalls(world)
   return () => {
     connections.check()
     // Marks the resource of a dead floating member as stopped, so that its monitor fails. An action in progress reports first.
@@ -93,6 +95,16 @@ export function supervisor(world: World, spec: Spec): () => void {
       if (due && !keptDown(world, machine, unit)) void runDaemon(world, machine, unit, start)
     }
   }
+}
+
+/** The plan may arrive between the halt and the exit, so the reason for a halt is noted at once. */
+function watchStalls(world: World): void {
+  const note = (process: Process): void => {
+    process.wasStalledByPlan = hasDelayedPlan(process.machine) && !mustAbandonPlans(process.machine)
+  }
+  world.observers.push({
+    handlerFor: (process, kind) => (kind === 'DeliveriesStalled' ? () => note(process) : undefined),
+  })
 }
 
 /** A floating member starts and ends with its resource. */
@@ -139,8 +151,8 @@ async function runDaemon(world: World, machine: Machine, unit: Unit, start: Star
 }
 
 /** A daemon cannot start without its disk, and halts if its controller stands still. */
-function isExcused({ machine, host }: Process, error: Error): boolean {
-  if (error instanceof Stalled) return hasDelayedPlan(machine) && !mustAbandonPlans(machine)
+function isExcused({ host, wasStalledByPlan }: Process, error: Error): boolean {
+  if (error instanceof Stalled) return wasStalledByPlan === true
   const isStarting = error instanceof PortError || (error.message.includes('EROFS') && !host?.halted())
   return isStarting || error instanceof UnreadableCluster
 }
@@ -152,22 +164,27 @@ function optionsOf(
 ): DaemonOptions & { readonly system: System } {
   const { machine, unit } = process
   const system = systemOf(world, process, peers)
+  // A member opens its tickets in the order of its file.
+  const tickets = unit === 'booth' ? (world.setup.booth?.conf.tickets.map(one => one.name) ?? []) : []
   return {
-    folder: folders[unit],
+    folder: process.lacksController ? corosyncFolder : folders[unit],
     seed: machine.r.next(),
     system,
-    ...world.equip?.(process, system),
+    ...(!process.lacksController && world.equip?.(process, system)),
     log: (event, text) => {
       if (!process.alive) return
       world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text)
       if (event === 'internal') violate(world, 'crash', `${unit} on ${machine.name}: ${text}`)
     },
     observer: host => {
+      const ticket = tickets.shift()
       process.host ??= host
       observeInputs(world, process, host)
       const watchers = world.observers.flatMap(one => one.stepsOf?.(process, host) ?? [])
       return {
-        ...combineListeners(world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind) }))),
+        ...combineListeners(
+          world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind, ticket) })),
+        ),
         observe: step => {
           for (const watch of watchers) watch(step)
         },
@@ -222,7 +239,13 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   // A wrong configuration is reported before the run begins.
   if (!machine.retired) nodeFor(site.conf)
   return process => {
+    if (faultOn(world, machine, 'no-controller')) process.lacksController = true
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
+    if (process.lacksController) {
+      const corosync = { name: 'Corosync', machines: corosyncMachines.map(spec) }
+      const node = nodeOrThrow(configureNode(corosync, machine.nodeid, machineConfigs(site.currentConf)))
+      return startLive({ ...options, ...ringOptionsOf(world, site), node })
+    }
     dropUnrecordedDefinitions(world, machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system

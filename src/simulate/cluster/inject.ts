@@ -15,6 +15,7 @@ import {
   type Instance,
   type Machine,
   memberOf,
+  type Process,
   setInstance,
   setPower,
   type World,
@@ -91,10 +92,10 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
     case 'kill':
       return void endProcess(world, process)
     case 'sigterm':
-      // A second signal means "exit at once", which `kill` covers.
-      if (!process || process.terminating) return undefined
-      process.terminating = true
-      return void whenRunning(process, () => process.daemon?.stop())
+      return void terminate(process)
+    case 'no-controller':
+      terminate(process)
+      return () => void (machine.processes.get('node')?.lacksController && terminate(machine.processes.get('node')))
     case 'sigstop':
       return stopProcess(world, process)
     case 'pause':
@@ -138,6 +139,13 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
     default:
       return operator.command(fault, machine)
   }
+}
+
+/** A second signal means "exit at once", which `kill` covers. */
+function terminate(process: Process | undefined): void {
+  if (!process || process.terminating) return
+  process.terminating = true
+  whenRunning(process, () => process.daemon?.stop())
 }
 
 function applyNetworkFaults({ net, faults, machines }: World): void {

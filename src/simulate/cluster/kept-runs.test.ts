@@ -209,9 +209,11 @@ test('the dry run of a cleanup knows that a promotion score counts only after th
 
 test('a dead resource is probed when its failure expires in maintenance, so that it does not look well', async () => {
   const trial = { ...keptTrial('expired-in-maintenance', spec), predict }
-  expect((await play(trial)).property).toBeUndefined()
+  const shownAsRunning = 'neverFalselyCalm (shown as running)'
+  const { property, lapses } = await play(trial)
+  expect([property, lapses.includes(shownAsRunning)]).toEqual([undefined, false])
   const forgetful = await mutant('Controller', 'applyCleanup(host, CleanupRequest(refresh: false), Some({ name }))', '')
-  expect((await play({ ...trial, spec: forgetful })).property).toBe('honestStatus')
+  expect((await play({ ...trial, spec: forgetful })).lapses).toContain(shownAsRunning)
 })
 
 test('a node that waits for a newer CIB is not expected to fence the paused host of a ticket', async () => {
@@ -231,6 +233,12 @@ test('a wiped node that has never had quorum does not have each returning node f
   const passesOn = await mutant('Controller', 'panics: hadQuorum', 'panics: cib.panics')
   expect((await play(keptTrial('wiped-among-suicides', spec))).property).toBeUndefined()
   expect((await play(keptTrial('wiped-among-suicides', passesOn))).property).toBe('recovers')
+})
+
+test('a daemon may halt for a hung plan that arrives before its exit', async () => {
+  const { violation, log } = await replay('plan-arrives-after-halt', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/end of plan-hangs.*a1: halted: the controller makes no progress/s)
 })
 
 test('a member whose plan has hung begins no proposed start on its outdated status', async () => {

@@ -8,6 +8,7 @@ import { hasGrant, replicatorAt, ticketAt } from './daemon-state.ts'
 import { request } from './hosts/system.ts'
 import { createMarks, type Submit } from './marks.ts'
 import type { Fault, Unit } from './schedule.ts'
+import { dependentsOf } from './setup.ts'
 import { createTexts } from './texts.ts'
 import { isRunning, type Machine, memberOf, type Site, setInstance, violate, type World } from './world.ts'
 
@@ -29,7 +30,7 @@ export interface Operator {
   /** Whether the answers prove that the machine is in standby. */
   readonly inStandby: (machine: Machine) => boolean
   /** Whether a member has confirmed a grant that was sent after the last revoke. */
-  readonly granted: () => boolean
+  readonly granted: (ticket: string) => boolean
   readonly waiting: () => boolean
   /** Checks what has become of transient attributes. To be called when the cluster is idle. */
   readonly checkMarks: () => void
@@ -53,7 +54,10 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
   /** The member at which a manual ticket may currently be granted. */
   let manualOwner: Machine | undefined
   let grantedByHand: Site | undefined
-  let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
+  let pending = 0
+  const commandTimes = new Map<string, { revokedAt: number; grantedAt: number; grantSentAt: number }>()
+  const timesOf = (ticket: string) =>
+    commandTimes.getOrInsert(ticket, { revokedAt: -1, grantedAt: -1, grantSentAt: -1 })
 
   const toNode: Submit = (machine, label, body) => attempt(machine, 'node', label, body)
   const marks = createMarks(world, toNode)
@@ -102,7 +106,8 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
     const at = manualOwner ?? machine
     if (kind === 'grant') manualOwner = at
     const sent = clock.now()
-    if ((await setTicket(at, kind, ticket)) && kind === 'revoke' && grantSentAt < sent) manualOwner = undefined
+    if ((await setTicket(at, kind, ticket)) && kind === 'revoke' && timesOf(ticket).grantSentAt < sent)
+      manualOwner = undefined
   }
 
   /** Resolves with whether a member answered that it succeeded. */
@@ -112,15 +117,15 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
       return false
     }
     const sent = clock.now()
-    if (kind === 'revoke') revokedAt = sent
-    else grantSentAt = sent
-    const owner = world.sites.find(site => ticketAt(site)?.granted)?.machines[0]
+    const times = timesOf(ticket)
+    times[kind === 'revoke' ? 'revokedAt' : 'grantSentAt'] = sent
+    const owner = world.sites.find(site => ticketAt(site, ticket)?.granted)?.machines[0]
     const answer = await submit(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
     if ((answer as { result?: string } | undefined)?.result !== 'Success') return false
-    if (kind === 'grant') grantedAt = sent
+    if (kind === 'grant') times.grantedAt = sent
     // A grant may overtake the answer to a forwarded revoke.
-    else if (grantSentAt < sent)
-      for (const [resource, role] of world.setup.booth.dependents)
+    else if (times.grantSentAt < sent)
+      for (const [resource, role] of dependentsOf(world.setup, ticket))
         for (const { name } of holdersOf(owner?.site ?? (machine.site as Site), resource, role === 'Promoted'))
           violate(world, 'revokedIsStopped', `the revoke has succeeded, and ${name} still has ${resource}`)
     return true
@@ -161,7 +166,7 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
     if (
       site &&
       ticketAt(site) &&
-      !site.machines.some(hasGrant) &&
+      !site.machines.some(one => hasGrant(one)) &&
       ![...(world.setup.booth?.dependents ?? [])].some(isHeld)
     )
       grantedByHand = undefined
@@ -268,7 +273,7 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
       const last = standbys.findLast(one => one.machine === machine)
       return last?.done === true && last.on && last.alone
     },
-    granted: () => grantedAt > revokedAt,
+    granted: ticket => timesOf(ticket).grantedAt > timesOf(ticket).revokedAt,
     waiting: () => pending > 0,
     checkMarks: marks.check,
     restartedAt: site => restarted.has(site),

@@ -2,19 +2,22 @@ import { Memo } from '../../core/memo.ts'
 import { watchAssumptions } from './checks/assumptions.ts'
 import { watchAvailability } from './checks/availability.ts'
 import { watchBeliefs } from './checks/beliefs.ts'
+import { watchCalm } from './checks/calm.ts'
 import { watchContact } from './checks/contact.ts'
 import { watchConvergence } from './checks/convergence.ts'
 import { watchDeadlines } from './checks/deadlines.ts'
 import { type Predict, watchDryRuns } from './checks/dry-runs.ts'
 import { watchFencings } from './checks/fencings.ts'
 import { watchHarmlessSteps } from './checks/harmless-steps.ts'
-import { watchProtection, watchStatus } from './checks/honest-status.ts'
 import { watchKeptValues } from './checks/kept-values.ts'
+import { watchNeedlessStops } from './checks/needless-stops.ts'
 import { createOracle } from './checks/oracle.ts'
+import { watchPrimaries } from './checks/primaries.ts'
 import { proposeActions } from './checks/proposals.ts'
 import { escalationTime, hasRecovered, supplyLostCib } from './checks/recovery.ts'
 import { watchExecutors, watchNotifications, watchQuorum } from './checks/rules.ts'
 import { watchTexts } from './checks/text-checks.ts'
+import { type WaitCounts, watchWaits } from './checks/waits.ts'
 import type { CibFacts } from './cib.ts'
 import { watchReportedFailures } from './conditions.ts'
 import { createWorld } from './create-world.ts'
@@ -32,9 +35,9 @@ import { watchReplicas } from './replicas.ts'
 import { checkRestartHolds } from './replication.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
 import type { Fault } from './schedule.ts'
-import { membershipTime, type Setup } from './setup.ts'
+import { mainTicket, membershipTime, type Setup } from './setup.ts'
 import { runSteadyWriters } from './steady-writers.ts'
-import { type Violation, violate, type World } from './world.ts'
+import { kindOf, type Violation, violate, type World } from './world.ts'
 
 /** A trial and a fault schedule together determine a run. */
 export interface Trial {
@@ -50,6 +53,8 @@ export interface Trial {
   readonly records?: boolean
   /** Abandons the run, which is then rejected. */
   readonly signal?: AbortSignal | undefined
+  /** A lapse of this kind (see `kindOf`) ends the run, as other violations do. */
+  readonly endsAt?: string
   /** Called before anything runs. */
   readonly observe?: (world: World) => void
 }
@@ -59,6 +64,9 @@ export interface Run {
   readonly faults: readonly Fault[]
   /** The violation that has ended the run. */
   readonly violation: Violation | undefined
+  /** See `World.lapses`. */
+  readonly lapses: readonly Violation[]
+  readonly waits: Readonly<WaitCounts>
   readonly steps: number
   /** Simulated time in milliseconds. */
   readonly simulated: number
@@ -67,7 +75,7 @@ export interface Run {
   readonly dryRuns: number
 }
 
-const tick = 500
+export const tick = 500
 /** The process handles its own signals and timers after this many ticks. */
 const ticksPerTurn = 20
 /** The time allowed for recovery. The longest monitor interval and the longest timeout of a faulty agent are added to it. */
@@ -75,13 +83,15 @@ const recoveryTime = 180_000
 /** A cluster that gets arbitrary proposals never comes to rest. It runs for this long instead. */
 const proposalTime = 20_000
 const satelliteTime = 90_000
+/** Machines that have just booted form a ring in this time, beyond their token and consensus timeouts. */
+const settlingTime = 12_000
 const maxStepsPerTick = 500_000
 /** All members schedule the same CIB, so they share the result. */
 const transitions = new Memo(8)
 
 /** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
-  { spec, setup, facts, seed, timing = seed, predict, records, signal, observe }: Trial,
+  { spec, setup, facts, seed, timing = seed, predict, records, signal, endsAt, observe }: Trial,
   faults: readonly Fault[],
   log?: (line: string) => void,
 ): Promise<Run> {
@@ -96,14 +106,23 @@ export async function runSchedule(
   watchKeptValues(world, oracle.areOwed)
   const lifeCycle = runLifeCycle(world)
   const operator = createOperator(world, dryRuns, textChecks)
-  for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks, watchFencings, watchReportedFailures])
+  for (const watch of [
+    watchQuorum,
+    watchExecutors,
+    watchBeliefs,
+    watchClocks,
+    watchFencings,
+    watchReportedFailures,
+    watchNeedlessStops,
+  ])
     watch(world)
   const [sampleAvailability, checkReplicas] = [watchAvailability(world, oracle.mayWait), watchReplicas(world)]
   await watchDeadlines(world)
-  const [sampleStatus, sampleProtection] = [watchStatus(world), watchProtection(world)]
+  const waits = watchWaits(world, oracle, operator, assumptions)
+  const availability = [watchCalm(world), watchPrimaries(world), waits.sample]
   const harmlessSteps = watchHarmlessSteps(world)
   if (records) recordDaemons(world)
-  const convergence = watchConvergence(world, oracle, operator, assumptions)
+  const convergence = watchConvergence(world, oracle, operator, assumptions.of(mainTicket))
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
   const supervise = supervisor(world, spec)
@@ -124,9 +143,9 @@ export async function runSchedule(
       for (const poll of [lifeCycle.advance, supervise, ...devices]) clock.at(clock.now(), poll)
       steps += await advance(world, clock.now() + tick)
       sample()
-      sampleStatus()
-      sampleProtection()
-      convergence.sample()
+      for (const check of [...availability, convergence.sample]) check()
+      const lapse = world.lapses.find(one => kindOf(one) === endsAt)
+      if (lapse) world.violation ??= lapse
       if (++ticks % ticksPerTurn === 0) await new Promise(setImmediate)
       signal?.throwIfAborted()
     }
@@ -159,6 +178,14 @@ export async function runSchedule(
       await runFor(tick)
     }
   }
+  /** The repair would end a wait before it is known to be too long. */
+  async function outlastWaits(): Promise<void> {
+    const settled = clock.now() + Math.max(...setup.sites.map(membershipTime)) + settlingTime
+    const latest = settled + recoveryTime + 2 * assumptions.longestWait()
+    const isUndecided = (): boolean =>
+      clock.now() < settled ? waits.isLacking() : clock.now() < latest && waits.isOpen()
+    while (!world.violation && !setup.proposals && isUndecided()) await runFor(tick)
+  }
 
   let [pendingFaults, lastEnd] = [faults.length, 0]
   whenDue(world, faults, fault => {
@@ -176,6 +203,7 @@ export async function runSchedule(
     if (repairs.length === 0 || world.violation) return
     // A lasting fault may cost a site its ticket only later.
     await runFor(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + assumptions.longestWait())))
+    await outlastWaits()
     for (const repair of repairs) repair()
     await recover()
   })
@@ -184,6 +212,8 @@ export async function runSchedule(
   return {
     faults: reached,
     violation: world.violation,
+    lapses: world.lapses,
+    waits: waits.counts,
     steps,
     simulated,
     excused: oracle.excused(),

@@ -55,7 +55,10 @@ export const speedKinds = ['pause', 'boot-slow'] as const
 export const dailyKinds = ['fence', 'fail', 'resource-edit', 'rollback'] as const
 /** A ticket is first granted by hand, and its members are started later. */
 export const foundingKinds = ['grant-by-hand', 'members-absent'] as const
+/** A node is restarted with corosync in Muster's place, or a replica is too far behind for a promotion score. */
+export const circumstanceKinds = ['no-controller', 'replica-lags'] as const
 export type Kind = (
+  | typeof circumstanceKinds
   | typeof speedKinds
   | typeof dailyKinds
   | typeof foundingKinds
@@ -104,7 +107,7 @@ export interface Fault extends TimedFault<Kind> {
   /** Replaces `on`, if possible: with the node that emits the trigger, another node of its site, one that runs `subject`, or its promoted one. */
   readonly aim?: 'emitter' | 'peer' | 'holder' | 'primary'
   readonly unit?: Unit
-  /** A resource, a ticket, or the node of an attribute. An agent fault without a subject affects all resources. */
+  /** A resource, a ticket, or the node of an attribute or of a dead fence device. An agent fault without one affects all resources. */
   readonly subject?: string
   /** The action of an agent, the edit of a CIB, the scope of maintenance or of a cleanup, or `failback`. */
   readonly action?: string

@@ -7,8 +7,12 @@ export interface Setup {
   /** Present with two sites. A site's member runs on its first machine, unless it floats. The arbitrator has its own machine. */
   readonly booth?: {
     readonly conf: BoothConf
-    /** Resources that depend on the ticket, in any role or only when promoted. */
-    readonly dependents: ReadonlyMap<string, 'Started' | 'Promoted'>
+    /** Resources that depend on a ticket, in any role or only when promoted. */
+    readonly dependents: Dependents
+    /** The ticket of each dependent that does not need `mainTicket`. */
+    readonly otherTickets?: ReadonlyMap<string, string>
+    /** Other resources are ordered after a dependent, so its stop may wait for theirs. */
+    readonly ordered?: boolean
     readonly lossPolicy: string
     /** Each site runs its booth member as the cluster resource `member`. */
     readonly floating: boolean
@@ -28,11 +32,11 @@ export interface Setup {
   }
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup
-  /** The schedule is an ordinary day: many commands, and few faults or none. */
   /** Resource agents die with their daemon, and their services may complete the action later. */
   readonly agentsDie?: boolean
   /** The milliseconds that a daemon may need to prepare a change of the CIB. */
   readonly longestPreparation?: number
+  /** The schedule is an ordinary day: many commands, and few faults or none. */
   readonly ordinaryDay?: boolean
   /** Machines that are not in the first nodelist. The schedule adds them, or puts them in the place of others. */
   readonly spares?: readonly Spare[]
@@ -49,6 +53,8 @@ export interface Setup {
   /** One line for reports. */
   readonly summary: string
 }
+
+export type Dependents = ReadonlyMap<string, 'Started' | 'Promoted'>
 
 export interface Spare {
   readonly name: string
@@ -106,6 +112,17 @@ export const drbdResource = 'db'
 export const memberResource = 'member'
 /** The resource that may run only at a site that does not own the ticket. */
 export const replica = 'replica'
+
+/** The first ticket of each booth.conf. Bids, handlers and the changes of members concern this one. */
+export const mainTicket = 'shop'
+
+export function ticketOf({ booth }: Setup, resource: string): string {
+  return booth?.otherTickets?.get(resource) ?? mainTicket
+}
+
+export function dependentsOf(setup: Setup, ticket: string): Dependents {
+  return new Map([...(setup.booth?.dependents ?? [])].filter(([name]) => ticketOf(setup, name) === ticket))
+}
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)

@@ -4,6 +4,7 @@ import { replaceFile } from '../../runtime/host/file-work.ts'
 import { createDisk } from './hosts/disk.ts'
 import { type Run, runSchedule } from './run.ts'
 import {
+  circumstanceKinds,
   dailyKinds,
   delayKinds,
   type Fault,
@@ -92,6 +93,7 @@ test('seeds draw every size of cluster and every kind of fault', () => {
   expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(
     new Set([
       ...kinds,
+      ...circumstanceKinds,
       ...dailyKinds,
       ...foundingKinds,
       ...speedKinds,

@@ -36,12 +36,16 @@ export interface World {
   readonly log: (source: string, text: string) => void
   /** The violation that has ended the run. */
   violation?: Violation
+  /** The first violation of availability for each property and cause. They end no run, so they hide no violation of safety. */
+  readonly lapses: Violation[]
   /** For a test that looks at what follows a violation: it does not end the run. */
   continues?: boolean
 }
 
 export interface Violation {
   readonly property: string
+  /** The kind of situation, if the property distinguishes several. */
+  readonly cause?: string
   readonly at: number
   readonly text: string
 }
@@ -173,6 +177,10 @@ export interface Process {
   awaitsSigcont?: boolean
   /** The process has received SIGTERM. */
   terminating?: true
+  /** It runs the ring and quorum alone, as corosync does. */
+  lacksController?: true
+  /** Its controller stood still because a fault delayed its plan. */
+  wasStalledByPlan?: boolean
   /** Present once the daemon has finished starting. */
   daemon?: Daemon
   /** Absent while the process runs, and if it was killed. */
@@ -210,8 +218,8 @@ interface Observer {
   readonly commissioned?: (machine: Machine) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
-  /** Returns the handler for this kind of signal from a daemon, if the observer has one. */
-  readonly handlerFor?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
+  /** Returns the handler for this kind of signal from a daemon, if the observer has one. A member has a host for each `ticket`. */
+  readonly handlerFor?: (process: Process, kind: string, ticket?: string) => ((signal: Named) => void) | undefined
   /** An operator, an agent or a member has sent a request to a control socket. */
   readonly requested?: (machine: Machine, unit: Unit, body: Request, answer: Promise<Json>) => void
   /** A state folder was lost or damaged. With `older`, it was replaced by an earlier copy of itself. */
@@ -260,10 +268,22 @@ export function violate(world: World, property: string, text: string): void {
   if (!world.continues) world.violation = { property, at: Math.round(world.clock.now()), text }
 }
 
-/** Whether the daemon has started, and has neither ended nor been stopped by SIGSTOP or a pause. */
+/** Records a violation of availability. */
+export function noteLapse(world: World, property: string, cause: string, text: string): void {
+  if (world.setup.proposals || world.lapses.some(one => one.property === property && one.cause === cause)) return
+  world.log('oracle', `[${property} is violated: ${text}]`)
+  world.lapses.push({ property, cause, at: Math.round(world.clock.now()), text })
+}
+
+/** `noNeedlessWait (last to act)` */
+export function kindOf({ property, cause }: Pick<Violation, 'property' | 'cause'>): string {
+  return cause === undefined ? property : `${property} (${cause})`
+}
+
+/** Whether the whole daemon has started, and has neither ended nor been stopped by SIGSTOP or a pause. */
 export function isRunning(machine: Machine, unit: Unit): boolean {
   const process = machine.processes.get(unit)
-  return process?.daemon !== undefined && !process.stopped
+  return process?.daemon !== undefined && !process.stopped && !process.lacksController
 }
 
 export function setInstance(world: World, machine: Machine, resource: string, now: Instance | undefined): void {

@@ -2,8 +2,8 @@ import type { WriteTicket } from '../../../../gen/ticket/messages.ts'
 import { renewalOf, type TicketConf } from '../../../formats/booth/tickets.ts'
 import { hasGrant, inMaintenance, isQuorate, ticketAt, waitsForCib, wantsToFence } from '../daemon-state.ts'
 import { votersAt } from '../registry-files.ts'
-import { delayKinds, type Fault, isFencingFault } from '../schedule.ts'
-import { reachDevices } from '../setup.ts'
+import { delayKinds, type Fault, isAgentFault, isFencingFault } from '../schedule.ts'
+import { dependentsOf, reachDevices, type Setup } from '../setup.ts'
 import {
   connected,
   hadFault,
@@ -20,7 +20,11 @@ import {
  * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within the time that its CIB
  * allows. Random faults do not always satisfy that assumption, so this records whether they did.
  */
-export interface Assumptions {
+export interface Assumptions extends Pick<TicketAssumptions, 'sample' | 'longestWait'> {
+  readonly of: (ticket: string) => TicketAssumptions
+}
+
+export interface TicketAssumptions {
   /** To be called at each tick and at each fault. */
   readonly sample: () => void
   /** Whether the member could not renew its lease, and the site could not stop or fence this machine in that time. */
@@ -36,17 +40,30 @@ export interface Assumptions {
 /** The time needed for a membership change, a fencing and a stop, with the timeouts of two-site setups. */
 const clearingTime = 12_000
 
+const withoutLease: TicketAssumptions = {
+  sample: () => undefined,
+  excuses: () => false,
+  longestWait: () => 0,
+  isUnaware: () => false,
+  isBlind: () => false,
+}
+
 export function watchAssumptions(world: World): Assumptions {
   const { booth } = world.setup
-  const ticket = booth?.conf.tickets[0]
-  if (!booth || !ticket || booth.manual)
-    return {
-      sample: () => undefined,
-      excuses: () => false,
-      longestWait: () => 0,
-      isUnaware: () => false,
-      isBlind: () => false,
-    }
+  const leased =
+    !booth || booth.manual ? [] : booth.conf.tickets.map(one => [one.name, watchTicket(world, booth, one)] as const)
+  const all = new Map(leased)
+  return {
+    of: ticket => all.get(ticket) ?? withoutLease,
+    sample: () => {
+      for (const one of all.values()) one.sample()
+    },
+    longestWait: () => Math.max(0, ...all.values().map(one => one.longestWait())),
+  }
+}
+
+function watchTicket(world: World, booth: NonNullable<Setup['booth']>, ticket: TicketConf): TicketAssumptions {
+  const dependents = dependentsOf(world.setup, ticket.name)
   const { now } = world.clock
   const records = world.machines.map(() => ({
     disruptedAt: 0,
@@ -54,6 +71,9 @@ export function watchAssumptions(world: World): Assumptions {
     activatedAt: 0,
     obstructedAt: 0,
     changedAt: 0,
+    helplessAt: 0,
+    noticedDeadAt: undefined as number | undefined,
+    couldHold: false,
     renewalFailedAt: -ticket.expire,
     links: '',
   }))
@@ -68,8 +88,7 @@ export function watchAssumptions(world: World): Assumptions {
   }
 
   /** A member that exits on its first SIGTERM is responsible for the resources on its machine, even if no node runs there. */
-  const hasDependent = (machine: Machine): boolean =>
-    [...booth.dependents.keys()].some(one => machine.resources.has(one))
+  const hasDependent = (machine: Machine): boolean => [...dependents.keys()].some(one => machine.resources.has(one))
 
   function canRenew(site: Site): boolean {
     const member = memberOf(site.machines[0] as Machine)
@@ -89,21 +108,31 @@ export function watchAssumptions(world: World): Assumptions {
   function checkStop(machine: Machine): void {
     const site = machine.site as Site
     const leaseEnd = leaseEnds.get(site)
-    if (!leaseEnd || now() - Math.max(leaseEnd, recordOf(machine).disruptedAt) < clearingTime || isUnaware(site)) return
+    const allowed = clearingTime + (booth.ordered ? waitFor(site) : 0)
+    if (!leaseEnd || now() - Math.max(leaseEnd, recordOf(machine).disruptedAt) < allowed || isUnaware(site)) return
     if (site.machines.some(one => hadFault(world, one, delayKinds, clearingTime))) return
-    for (const [name, role] of booth?.dependents ?? []) {
+    for (const [name, role] of dependents) {
       const instance = machine.resources.get(name)
       if (instance && (role === 'Started' || instance.promoted))
         violate(world, 'stopsWithoutTicket', `${machine.name} still has ${name}, although its site's lease has ended`)
     }
   }
 
+  /** A member that finds its node dead can ask for a hold, if it keeps its majority for a whole lease. */
+  function noteChanceToHold(machine: Machine): void {
+    const record = recordOf(machine)
+    const isWitnessed = isRunning(machine, 'booth') && canRenew(machine.site as Site)
+    const isDead = !machine.processes.has('node') && hasDependent(machine)
+    record.noticedDeadAt = isDead && isWitnessed ? (record.noticedDeadAt ?? now()) : undefined
+    record.couldHold = isDead && (record.couldHold || now() - (record.noticedDeadAt ?? now()) > ticket.expire)
+  }
+
   world.observers.push({
     role: (machine, resource, _, active) => {
-      if (active && booth.dependents.has(resource)) recordOf(machine).activatedAt = now()
+      if (active && dependents.has(resource)) recordOf(machine).activatedAt = now()
     },
-    handlerFor: ({ machine }, kind) => {
-      if (kind !== 'WriteTicket' && kind !== 'DrainTicket') return undefined
+    handlerFor: ({ machine }, kind, name) => {
+      if (name !== ticket.name || (kind !== 'WriteTicket' && kind !== 'DrainTicket')) return undefined
       return signal => {
         const { granted = true, validFor } = signal as WriteTicket
         const end = now() + validFor / machine.rate
@@ -123,7 +152,8 @@ export function watchAssumptions(world: World): Assumptions {
       for (const site of world.sites) {
         isUnaware(site)
         isBlind(site)
-        if (site.machines.some(hasGrant)) stopTimes.set(site, ticketAt(site)?.stopTime ?? stopTimes.get(site) ?? 0)
+        if (site.machines.some(one => hasGrant(one, ticket.name)))
+          stopTimes.set(site, ticketAt(site, ticket.name)?.stopTime ?? stopTimes.get(site) ?? 0)
         const links = site.machines
           .flatMap(a => site.machines.map(b => isRunning(a, 'node') && connected(world, a, b)))
           .join()
@@ -132,6 +162,8 @@ export function watchAssumptions(world: World): Assumptions {
           if (leaseEnds.get(site) && !canRenew(site)) record.renewalFailedAt = now()
           if (links !== record.links || !canBeCleared(world, machine)) record.disruptedAt = now()
           if (now() - record.disruptedAt >= clearingTime) record.clearableAt = now()
+          if (!canStopByItself(world, machine)) record.helplessAt = now()
+          noteChanceToHold(machine)
           checkStop(machine)
           if (!canBeFenced(world, site) || now() - record.changedAt < clearingTime) record.obstructedAt = now()
           if (links !== record.links) record.changedAt = now()
@@ -144,12 +176,14 @@ export function watchAssumptions(world: World): Assumptions {
     longestWait: () => Math.max(...world.sites.map(waitFor)),
     excuses: machine => {
       if (machine.site && isUnaware(machine.site)) return true
-      const { renewalFailedAt, activatedAt, clearableAt, obstructedAt } = recordOf(machine)
+      const { renewalFailedAt, activatedAt, clearableAt, obstructedAt, helplessAt, couldHold } = recordOf(machine)
       const [wait, leaseEnd] = [waitFor(machine.site), leaseEnds.get(machine.site) ?? 0]
       // Nothing is excused until that time has passed since the end of the lease, as measured by the fastest clock.
       if (now() < leaseEnd + (wait * 12) / 13 || renewalFailedAt <= activatedAt - ticket.expire) return false
       // A measured time covers slow and hung agents and the fencing that follows, and maintenance holds the ticket.
       if (booth.measures && (machine.site?.machines.some(inMaintenance) || obstructedAt < leaseEnd)) return false
+      // A node needs no other for its own stops.
+      if (booth.measures && (helplessAt < leaseEnd || couldHold)) return false
       return clearableAt - clearingTime < now() - wait
     },
   }
@@ -201,6 +235,21 @@ function canBeFenced(world: World, site: Site): boolean {
   // `recovers` checks that a wait for the CIB has a reason.
   const fencers = site.machines.filter(one => isRunning(one, 'node') && isQuorate(one) && !waitsForCib(one))
   return !isUnsettled(world, site) && !faultsAt(world, site).some(isFencingFault) && reachDevices(site, fencers)
+}
+
+/** Whether its daemon runs, and no fault makes an agent there fail or hang in a stop or demotion. */
+function canStopByItself(world: World, machine: Machine): boolean {
+  const breaksStop = (fault: Fault): boolean =>
+    isAgentFault(fault) &&
+    fault.kind !== 'agent-slow' &&
+    fault.on.includes(machine.name) &&
+    ['stop', 'demote', 'probe'].includes(fault.action ?? '')
+  // A stop that has failed is not repeated, and a hung agent outlasts its fault.
+  const faults = [
+    ...world.faults,
+    ...[...world.pastFaults].flatMap(([one, end]) => (end >= machine.bootedAt ? one : [])),
+  ]
+  return isRunning(machine, 'node') && !faults.some(breaksStop)
 }
 
 function canBeCleared(world: World, machine: Machine): boolean {

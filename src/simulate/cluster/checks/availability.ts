@@ -6,7 +6,7 @@ import { controllerAt, isOperational, isQuorate, replicatorAt } from '../daemon-
 import { hasDelayedPlan } from '../hosts/delays.ts'
 import { diskKinds, type Kind } from '../schedule.ts'
 import { connected, faultOn, hadFault, isRunning, type Machine, type Site, violate, type World } from '../world.ts'
-import { hasDisjointQuorums } from './owed-changes.ts'
+import { hasDisjointQuorums, votesOf } from './owed-changes.ts'
 
 interface OpenChange {
   readonly machine: Machine
@@ -32,7 +32,7 @@ const answerTime = 10_000
 /** A save that has begun on a sick disk can last this long after the fault. */
 export const diskAftermath = 25_000
 /** Under these faults no ring may form at all, or its token may be lost until knet has changed the link. */
-const unsettling: readonly Kind[] = ['one-way-cut', 'packet-loss', 'link-down']
+export const unsettling: readonly Kind[] = ['one-way-cut', 'packet-loss', 'link-down']
 
 const owed = new WeakSet<Promise<unknown>>()
 
@@ -104,7 +104,7 @@ function hasHealthyQuorum(world: World, machine: Machine): boolean {
   const isCast = (replicatorAt(machine)?.ringVotes?.total ?? 0) > membersOf(machine).length
   const isReached = healthy.every(one => !hadFault(world, one, ['device-unreachable'], 0))
   const deviceVotes = device !== undefined && isCast && isReached
-  return 2 * healthy.length + Number(twoNode === true || deviceVotes) > machines.length
+  return 2 * votesOf(healthy) + Number(twoNode === true || deviceVotes) > votesOf(machines)
 }
 
 function isHealthy(world: World, machine: Machine): boolean {
@@ -115,17 +115,17 @@ function isHealthy(world: World, machine: Machine): boolean {
   )
 }
 
-function isResponsive(machine: Machine): boolean {
+export function isResponsive(machine: Machine): boolean {
   return isRunning(machine, 'node') && !machine.processes.get('node')?.terminating && !hasDelayedPlan(machine)
 }
 
-function membersOf(machine: Machine): Machine[] {
+export function membersOf(machine: Machine): Machine[] {
   const members = controllerAt(machine)?.members
   return machine.site?.machines.filter(one => members?.has(one.nodeid)) ?? []
 }
 
 /** The number of the node's ring, if all its members are on it and can apply a change. */
-function steadyRing(world: World, machine: Machine): number | undefined {
+export function steadyRing(world: World, machine: Machine): number | undefined {
   const ring = controllerAt(machine)?.ring.seq
   const members = membersOf(machine)
   const isOnRing = (one: Machine): boolean =>

@@ -7,8 +7,9 @@ import { viewOf } from '../../../runtime/tickets/view.ts'
 import { isQuorate } from '../daemon-state.ts'
 import type { Operator } from '../operator.ts'
 import { votersAt } from '../registry-files.ts'
+import { mainTicket } from '../setup.ts'
 import { faultOn, isRunning, type Machine, memberOf, type Process, type Site, violate, type World } from '../world.ts'
-import type { Assumptions } from './assumptions.ts'
+import type { TicketAssumptions } from './assumptions.ts'
 import type { Oracle } from './oracle.ts'
 
 /** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
@@ -28,7 +29,7 @@ export function watchConvergence(
   world: World,
   oracle: Oracle,
   operator: Operator,
-  { isUnaware }: Assumptions,
+  { isUnaware }: TicketAssumptions,
 ): Convergence {
   const { booth } = world.setup
   if (!booth) return { hasConverged: () => true, sample: () => undefined }
@@ -38,7 +39,8 @@ export function watchConvergence(
   const hasCluster = (machine: Machine): boolean => isRunning(machine, 'node') && isQuorate(machine)
 
   world.observers.push({
-    handlerFor: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
+    handlerFor: (process, kind, ticket) =>
+      kind === 'Answered' && ticket === mainTicket ? () => void responsible.add(process) : undefined,
   })
 
   function members(some: readonly Machine[] = hosts): Member[] {
@@ -80,7 +82,7 @@ export function watchConvergence(
       up.filter(({ machine, status }) => machine.site && hasCluster(machine) && status.bid?.value !== 0),
     )
     const serving = idsOf(up.filter(({ status }) => status.committed))
-    const inUse = operator.granted() && !oracle.stateLost('booth') && !booth?.manual && !up.some(mustKeep)
+    const inUse = operator.granted(mainTicket) && !oracle.stateLost('booth') && !booth?.manual && !up.some(mustKeep)
     if (!overdue) return agreeOnOwner(owners) && isServed(inUse, able, serving)
     oracle.sendSignal(rec({ kind: 'TicketSettled', owners, inUse, able, serving }), () =>
       up.map(({ machine, status }) => `${machine.name} names ${status.leader ?? 'nobody'}`).join(', '),

@@ -12,6 +12,7 @@ import { same } from '../../../core/value.ts'
 import { clusterAt, isQuorate, membersAt } from '../daemon-state.ts'
 import { hostsOfEachFile } from '../registry-files.ts'
 import { isHarmless, type Kind } from '../schedule.ts'
+import { dependentsOf } from '../setup.ts'
 import { connected, isRunning, type Machine, memberOf, type Process, type Site, violate, type World } from '../world.ts'
 
 /** The first members of a ticket that was granted by hand, or an edit of their booth.conf. */
@@ -35,6 +36,7 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
   const ticket = booth?.conf.tickets[0]
   if (!booth || !ticket || booth.manual) return { sample: () => undefined }
   const { now } = world.clock
+  const dependents = dependentsOf(world.setup, ticket.name)
   /** When each site last had a fault of its own, and last lacked what it needs to renew a lease. */
   const [disturbedAt, outvotedAt] = [new Map<Site, number>(), new Map<Site, number>()]
   const firstMembers = new Map<Site | undefined, number>()
@@ -62,7 +64,7 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
 
   /** A ticket on standby is being handed over, which the owner does only when it is told to. */
   function check({ machine }: Process, victim: Machine | undefined, property: string, harm: string): void {
-    const holds = [...(booth?.dependents.keys() ?? [])].some(name => victim?.resources.has(name))
+    const holds = [...dependents.keys()].some(name => victim?.resources.has(name))
     if (!holds || clusterAt(machine)?.cib.tickets.has(ticket?.name ?? '') !== false) return
     const culprit = stepAt(machine.site as Site)
     const step = culprit === 'first-member' ? 'the start of its first member' : 'an edit of booth.conf'
@@ -70,8 +72,8 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
   }
 
   function execute(process: Process, { job: { name, task } }: Execute): void {
-    const lowers = booth?.dependents.get(name) === 'Promoted' ? 'demote' : 'stop'
-    if (booth?.dependents.has(name) && task === lowers)
+    const lowers = dependents.get(name) === 'Promoted' ? 'demote' : 'stop'
+    if (dependents.has(name) && task === lowers)
       check(process, process.machine, 'stepsStopNothing', `begins to ${task} ${name}`)
   }
 

@@ -11,7 +11,7 @@ import type { Spec } from '../daemons.ts'
 import { isIsolated } from '../fabric.ts'
 import { plantedErrors } from '../plan-errors.ts'
 import type { Unit } from '../schedule.ts'
-import { replica } from '../setup.ts'
+import { dependentsOf, mainTicket, replica, ticketOf } from '../setup.ts'
 import { isDueToTrouble } from '../trouble.ts'
 import { type Machine, type Site, violate, type World } from '../world.ts'
 import type { Assumptions } from './assumptions.ts'
@@ -20,8 +20,8 @@ import { type OwedChanges, watchOwedChanges } from './owed-changes.ts'
 type Activity = ActiveOnceState['active']
 
 export const monitors = [
-  'ActiveOnce',
   'GrantsApart',
+  'ActiveOnce',
   'TicketConverges',
   'ChangesKept',
   'NoRevival',
@@ -44,10 +44,12 @@ export interface Oracle extends OwedChanges {
   readonly excused: () => number
 }
 
-/** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
-export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUnaware }: Assumptions): Oracle {
+export function createOracle(world: World, spec: Spec, assumptions: Assumptions): Oracle {
   const named = monitors.map(name => ({ name }))
-  const [allSites, perSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
+  const [allSites, perSite] = [watchers(named.slice(1, 3), spec), named.slice(3)]
+  const grants = new Map(
+    world.setup.booth?.conf.tickets.map(({ name }) => [name, watchers([{ name: 'GrantsApart' }], spec)]),
+  )
   const local = new Map(world.sites.map(site => [site, watchers(perSite, spec)]))
   const siteSignals = new Set(perSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
   const owed = watchOwedChanges(world, site => sendSignal(local.get(site), { kind: 'ChangesOwed', now: false }, 0))
@@ -65,13 +67,13 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
     sendSignal(site && local.get(site), signal, nodeid, () => `${name} reports ${signalText(signal)}`)
   }
   /** Reports a lease in true time, corrected for the drift of the member's clock. */
-  function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
+  function lease({ site, name, rate }: Machine, ticket: string, signal: WriteTicket): void {
     // A drain only repeats what is left of the lease, in standby. If the timers have missed a pause, it has ended in true time.
-    if ((signal as Named).kind === 'DrainTicket' && isUnaware(site as Site)) return
+    if ((signal as Named).kind === 'DrainTicket' && assumptions.of(ticket).isUnaware(site as Site)) return
     const index = world.sites.indexOf(site as Site)
-    sendSignal(allSites, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
-    const text = (): string => `${name} grants the ticket during the lease of another site`
-    sendSignal(allSites, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
+    sendSignal(grants.get(ticket), { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
+    const text = (): string => `${name} grants ${ticket} during the lease of another site`
+    sendSignal(grants.get(ticket), { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
   }
   function power(machine: Machine): void {
     if (!machine.site && machine.nodeid !== 0) return
@@ -92,6 +94,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
     const holders = holdersOf(isShared(world, resource, promoted) ? world : site, resource, promoted)
     // An agent that was called before a pause resumes with its machine, and may act before any daemon runs.
     const resumes = [...machine.agents].some(one => one.instance === resource && one.wasPaused)
+    const { excuses, isBlind } = assumptions.of(ticketOf(world.setup, resource))
     for (const other of holders.filter(one => one.site !== site && (excuses(one) || isBlind(site) || resumes))) {
       excused++
       world.log(other.name, `[still has ${resource}: the faults exceed the assumptions]`)
@@ -117,9 +120,11 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
     },
     report: sendToSite,
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
-    handlerFor: ({ machine }, kind) => {
-      if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
-      if (kind === 'Delegate') return signal => sendSignal(allSites, signal, world.sites.indexOf(machine.site as Site))
+    handlerFor: ({ machine }, kind, ticket = mainTicket) => {
+      if (kind === 'WriteTicket' || kind === 'DrainTicket')
+        return signal => lease(machine, ticket, signal as WriteTicket)
+      if (kind === 'Delegate')
+        return signal => sendSignal(grants.get(ticket), signal, world.sites.indexOf(machine.site as Site))
       if (kind === 'ActivationRefused')
         return signal => isRightlyRefused(world, signal as ActivationRefused) || sendToSite(machine, signal)
       if (kind === 'PlanFailed' || kind === 'PlansDiffer')
@@ -144,7 +149,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUna
 function checkOpposites(world: World, machine: Machine, resource: string, promoted: boolean): void {
   const { site } = machine
   if (resource !== replica && !isShared(world, resource, promoted)) return
-  for (const [owned, role] of world.setup.booth?.dependents ?? []) {
+  for (const [owned, role] of dependentsOf(world.setup, mainTicket)) {
     const [one] = holdersOf(site as Site, owned, role === 'Promoted')
     const [other] = holdersOf(site as Site, replica, false)
     // A resource that the operator has deleted has no constraint any more.

@@ -1,6 +1,5 @@
 /* Decides from outside whether a site still owes its acknowledged changes. src/docs/reference/excuses.md has the reasons. */
 
-import { ignoresQuorum } from '../../../../gen/cluster/authority.ts'
 import { isFencingEnabled } from '../../../../gen/cluster/gate/limits.ts'
 import { type Announce, ringNodesOf } from '../../../../gen/cluster/messages.ts'
 import type { Acknowledged, InForce } from '../../../../gen/cluster/properties.ts'
@@ -12,6 +11,8 @@ import { hadFault, type Machine, type Process, type Site, type World } from '../
 
 export interface OwedChanges {
   readonly areOwed: (site: Site) => boolean
+  /** Whether this machine has had the CIB in force since its folder was last empty. */
+  readonly hasState: (machine: Machine) => boolean
   /** Whether the ring of this machine cannot know that it has the newest CIB while some nodes are absent. */
   readonly mayWait: (machine: Machine) => boolean
 }
@@ -105,16 +106,18 @@ export function watchOwedChanges(world: World, onExcused: (site: Site) => void):
     })
     return members.some(one => forgetful.has(one)) || (hasDisjointQuorums(site) && (!hasWitness || site.unfences))
   }
-  return { areOwed: site => !excused.has(site), mayWait }
+  return { areOwed: site => !excused.has(site), hasState: machine => !forgetful.has(machine), mayWait }
 }
 
-export function hasDisjointQuorums({ conf, currentConf, machines }: Site): boolean {
-  const isIgnored = machines.some(one => {
-    const cluster = clusterAt(one)
-    return cluster !== undefined && ignoresQuorum(cluster.cib)
-  })
+export function votesOf(machines: readonly Machine[]): number {
+  const votes = ({ site, nodeid }: Machine): number =>
+    site?.currentConf.nodes.find(one => one.id === nodeid)?.votes ?? 1
+  return machines.reduce((sum, one) => sum + votes(one), 0)
+}
+
+export function hasDisjointQuorums({ conf, currentConf, noQuorumPolicy }: Site): boolean {
   return (
-    isIgnored ||
+    noQuorumPolicy === 'ignore' ||
     [conf.quorum, currentConf.quorum].some(
       one => one.twoNode || one.lastManStanding || one.allowDownscale || one.autoTieBreaker || one.device,
     )

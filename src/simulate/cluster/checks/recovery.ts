@@ -18,7 +18,7 @@ import {
 import { keptDown } from '../daemons.ts'
 import { isDrawn } from '../layouts.ts'
 import type { Operator } from '../operator.ts'
-import { reachDevices } from '../setup.ts'
+import { reachDevices, ticketOf } from '../setup.ts'
 import { isOnlyRemembered, memberShowingTrouble, retiredWithTrouble } from '../trouble.ts'
 import { faultOn, isRunning, type Machine, type Site, setPower, violate, type World } from '../world.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
@@ -65,8 +65,9 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
   const cibLost = !world.sites.every(oracle.areOwed)
   const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && cibLost)
   // A member without state waits for an answer from each site, and the operator may have deleted a floating member's resource.
-  const mayElect = !oracle.stateLost('booth') || world.sites.every(ticketAt)
-  const wanted = expectedCounts(world, sites, { mustBeOwned: operator.granted() && !grantLost, mayElect })
+  const mayElect = !oracle.stateLost('booth') || world.sites.every(site => ticketAt(site))
+  const mustBeOwned = (ticket: string): boolean => operator.granted(ticket) && !grantLost
+  const wanted = expectedCounts(world, sites, { mustBeOwned, mayElect })
   // The monitor no longer counts an excused holder, so after an excused overlap it gets only the roles whose true count is wrong.
   const monitored = oracle.excused() > 0 ? wanted.filter(one => one.found !== one.count) : wanted
   const runnable = mapOf(monitored.map(({ role, count }) => [role, count] as const))
@@ -162,10 +163,10 @@ interface ComparedCount extends ExpectedCount {
   readonly found: number
 }
 
-/** What is expected of the ticket once all faults are repaired. */
+/** What is expected of a ticket once all faults are repaired. */
 interface Ownership {
   /** Some site has to own it. */
-  readonly mustBeOwned: boolean
+  readonly mustBeOwned: (ticket: string) => boolean
   /** The members are able to give it to another site. */
   readonly mayElect: boolean
 }
@@ -174,13 +175,18 @@ interface Ownership {
 function expectedCounts(world: World, sites: readonly Site[], { mustBeOwned, mayElect }: Ownership): ComparedCount[] {
   const repaired = world.faults.size === 0
   const manual = world.setup.booth?.manual === true
-  // A manual grant has no lease, so it stays in a cluster whose member is down.
-  const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && site.machines.some(hasGrant)))
-  // Only the site's own member restores a manual grant, and the operator may have deleted that member's resource.
-  const owner =
-    repaired && mayElect && !(manual && (actual || !sites.every(ticketAt)))
-      ? expectedOwner(sites, actual, mustBeOwned)
+  function ownerOf(ticket: string): Site | undefined {
+    // A manual grant has no lease, so it stays in a cluster whose member is down.
+    const actual = sites.find(
+      site => ticketAt(site, ticket)?.granted ?? (manual && site.machines.some(one => hasGrant(one))),
+    )
+    // Only the site's own member restores a manual grant, and the operator may have deleted that member's resource.
+    return repaired && mayElect && !(manual && (actual || !sites.every(site => ticketAt(site))))
+      ? expectedOwner(sites, ticket, actual, mustBeOwned(ticket))
       : actual
+  }
+  const owners = new Map(world.setup.booth?.conf.tickets.map(({ name }) => [name, ownerOf(name)]))
+  const ticketsOf = (site: Site): string[] => [...owners].flatMap(([name, owner]) => (owner === site ? name : []))
   // A revoke that the member's exit has interrupted leaves a manual ticket on standby until the member is back.
   const awaitsMember = (site: Site): boolean =>
     manual &&
@@ -189,9 +195,10 @@ function expectedCounts(world: World, sites: readonly Site[], { mustBeOwned, may
     site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === true)
   const decided = sites.filter(site => !awaitsMember(site))
   return decided.flatMap(site =>
-    runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(expected => {
+    runnableIn(site, world.setup.booth && ticketsOf(site)).flatMap(expected => {
       const { resource, promoted } = expected
       const shared = isShared(world, resource, promoted)
+      const owner = owners.get(ticketOf(world.setup, resource))
       // A resource that an unchecked site still holds is subject only to the safety properties.
       if (shared && (owner ? site !== owner : !repaired)) return []
       if (shared && holdersOf(world, resource, promoted).some(one => !sites.includes(one.site as Site))) return []
@@ -202,12 +209,17 @@ function expectedCounts(world: World, sites: readonly Site[], { mustBeOwned, may
 }
 
 /** Without faults, a site that bids 0 releases the ticket, a higher bid with fail-back takes it, and a bidder gets a free ticket. */
-function expectedOwner(sites: readonly Site[], actual: Site | undefined, mustBeOwned: boolean): Site | undefined {
-  const bidOf = (site: Site): number => ticketAt(site)?.bid?.value ?? 0
-  const eligible = sites.filter(site => ticketAt(site) && ticketAt(site)?.bid?.value !== 0)
+function expectedOwner(
+  sites: readonly Site[],
+  ticket: string,
+  actual: Site | undefined,
+  mustBeOwned: boolean,
+): Site | undefined {
+  const bidOf = (site: Site): number => ticketAt(site, ticket)?.bid?.value ?? 0
+  const eligible = sites.filter(site => ticketAt(site, ticket) && ticketAt(site, ticket)?.bid?.value !== 0)
   if (actual && eligible.includes(actual))
-    return eligible.find(site => ticketAt(site)?.bid?.failback && bidOf(site) > bidOf(actual)) ?? actual
-  const wanted = eligible.some(site => bidOf(site) > 0) && !sites.some(site => ticketAt(site)?.revoked)
+    return eligible.find(site => ticketAt(site, ticket)?.bid?.failback && bidOf(site) > bidOf(actual)) ?? actual
+  const wanted = eligible.some(site => bidOf(site) > 0) && !sites.some(site => ticketAt(site, ticket)?.revoked)
   return mustBeOwned || wanted ? eligible[0] : undefined
 }
 

@@ -9,6 +9,7 @@ import {
 import { asFenced, asOnline } from '../../../../gen/cluster/peers.ts'
 import { runScheduler, stepsIn } from '../../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
+import type { Transition } from '../../../../gen/policy/scheduler.ts'
 import { tags } from '../../../../gen/tags.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
 import { clusterAt } from '../daemon-state.ts'
@@ -40,16 +41,11 @@ export function runnableIn(site: Site, tickets: readonly string[] | undefined): 
  */
 export function runnableOn(
   up: readonly RunningMachine[],
-  { cib, hosts }: Cluster,
+  cluster: Cluster,
   primitives: ReadonlySet<string>,
   tickets?: readonly string[],
 ): ExpectedCount[] {
-  const nodes = cib.nodes.items.map((entry, i) => {
-    const machine = up.find(one => hosts.get(one.nodeid) === i)
-    return machine ? asOnline(entry, actualHistory(machine, entry, cib, primitives)) : asFenced(entry)
-  })
-  const granted = tickets ? mapOf(tickets.map(name => [name, false] as const)) : cib.tickets
-  const transition = runScheduler(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
+  const transition = trueTransition(up, cluster, primitives, tickets)
   const jobs = [...stepsIn(transition)].flatMap(([, { deed }]) => (deed.kind === tags.RunOperation ? [deed.job] : []))
   const instances = transition.work.resources.items.filter(one => primitives.has(one.name) && !one.removed)
   return [...new Set(instances.map(one => (one.unique ? nameOf(one) : one.name)))].flatMap(resource => {
@@ -63,6 +59,21 @@ export function runnableOn(
       { resource, promoted: true, count: promoted.length + planned('promote') - planned('demote') },
     ]
   })
+}
+
+/** The transition of a partition that has quorum, has fenced the other nodes, and knows the true state of its own. */
+export function trueTransition(
+  up: readonly RunningMachine[],
+  { cib, hosts }: Cluster,
+  primitives: ReadonlySet<string>,
+  tickets?: readonly string[],
+): Transition {
+  const nodes = cib.nodes.items.map((entry, i) => {
+    const machine = up.find(one => hosts.get(one.nodeid) === i)
+    return machine ? asOnline(entry, actualHistory(machine, entry, cib, primitives)) : asFenced(entry)
+  })
+  const granted = tickets ? mapOf(tickets.map(name => [name, false] as const)) : cib.tickets
+  return runScheduler(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
 }
 
 function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {

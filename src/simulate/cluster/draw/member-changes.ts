@@ -6,7 +6,7 @@ import type { Stage } from './episodes.ts'
 /** Draws the first grant of each ticket. At some sites it is made by hand, and the members are started while the service runs. */
 export function drawFounding(r: Random, { booth, sites }: Setup, { names, facts }: Stage): Fault[] {
   const grant = (subject: string): Fault => ({ at: 3000, kind: 'grant', on: names.slice(0, 1), subject, ms: 0 })
-  if (!booth || booth.floating || booth.manual || !r.chance(0.15)) return facts.tickets.map(grant)
+  if (!booth || booth.floating || booth.manual || booth.otherTickets || !r.chance(0.15)) return facts.tickets.map(grant)
   const hosts = [...sites.flatMap(site => namesIn(site).slice(0, 1)), arbitrator]
   return [
     ...hosts.map(

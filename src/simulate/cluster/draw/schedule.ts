@@ -7,11 +7,13 @@ import { drawPlanErrors } from '../plan-errors.ts'
 import { type Fault, type Kind, kinds, type Trigger } from '../schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, type SiteSetup, satelliteName } from '../setup.ts'
 import { drawSwarm, type Swarm } from '../swarm.ts'
+import { withCircumstance } from './circumstances.ts'
 import { drawDelays } from './delays.ts'
 import { drawDay, drawEpisode, drawSickFailover } from './episodes.ts'
 import { actions, drawFault, type Targets } from './fault.ts'
 import { drawLifeCycle } from './life-cycle.ts'
 import { drawFounding, drawMemberChanges } from './member-changes.ts'
+import { drawOutage, withNetworkLosses } from './outages.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './site-faults.ts'
 import { drawStorageFaults } from './storage.ts'
 import { drawStorm } from './storm.ts'
@@ -52,7 +54,8 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
     one => one.kind === 'edit-members' || one.kind === 'grant-by-hand',
   )
   if (hasSteps && r.chance(0.35)) return admissible(setup, [...founding, ...memberChanges])
-  const single = drawSingleEpisode(r.fork(106), setup, main, duration)
+  const episode = withNetworkLosses(r.fork(108), sites, drawSingleEpisode(r.fork(106), setup, main, duration))
+  const single = withCircumstance(r.fork(109), setup, episode)
   if (single.length > 0) return admissible(setup, [...founding, ...single])
   const faults: Fault[] = []
   // A user's cluster has an ordinary day in some of its seeds.
@@ -73,6 +76,8 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawTrouble(r.fork(50), setup, duration))
   faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))
   if (r.fork(107).chance(0.2)) faults.push(...drawSuccession(r.fork(105), setup, duration))
+  if (r.fork(110).chance(0.1))
+    faults.push(...drawOutage(r.fork(111), r.fork(112).between(6000, Math.max(6000, duration)), main.names))
   faults.push(...drawTexts(r.fork(104), setup, duration))
   const allowed = faults.filter(one => swarm.has(one.kind))
   // Other faults would end the failover before it has done harm, so they wait for it.
@@ -85,7 +90,9 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
 /** Many seeds get one episode and nothing else. Such a run is cheap, and no other fault ends the episode before it has done harm. */
 function drawSingleEpisode(r: Random, setup: Setup, main: Targets, duration: number): Fault[] {
   const at = r.between(10_000, 16_000)
-  if (at > duration || setup.ordinaryDay || !r.chance(setup.booth ? 0.7 : 0.45)) return []
+  if (at > duration) return []
+  if (r.fork(1).chance(setup.booth ? 0.06 : 0.2)) return drawOutage(r, at, main.names)
+  if (setup.ordinaryDay || !r.chance(setup.booth ? 0.7 : 0.4)) return []
   if (setup.booth) return drawSiteEpisode(r, at, setup, main.facts)
   return r.chance(0.3) ? drawSuccession(r, setup, duration) : drawEpisode(r, at, main)
 }

@@ -210,6 +210,8 @@ export function drawSiteEpisode(r: Random, at: number, { sites, booth }: Setup, 
   const independent = [...facts.primitives.keys()].filter(name => !booth.dependents.has(name))
   const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, pausedOwner, pausedOwner]
   const splits = [rivalGrant, rivalGrant, isolation, isolation, shiftingMajority, returnDuringStop, returnDuringStop]
+  // The cut of one site is the failure for which people have two.
+  if (r.fork(2).chance(0.25)) return isolation(r, at, { primary, backup, takeover, lease, independent })
   const episode = r.pick([...handovers, ...splits, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])
   return episode(r, at, { primary, backup, takeover, lease, independent })
 }

@@ -1,41 +1,47 @@
 import type { Random } from '../../../core/random.ts'
-import { printXml, type Tag, tag } from '../../../formats/cib/print-xml.ts'
-import { factsOf } from '../cib.ts'
+import { type Tag, tag } from '../../../formats/cib/print-xml.ts'
+import { factsOf, withEditedCib } from '../cib.ts'
 import type { Fault } from '../schedule.ts'
 import { namesIn, type Setup, satelliteName } from '../setup.ts'
 
 /** `ignore` is drawn only for recurring monitors, because the guarantees exclude it for stops and demotions. */
 const policies: Readonly<Record<string, readonly string[]>> = {
-  monitor: ['restart', 'ignore', 'block', 'stop', 'standby', 'fence'],
+  monitor: ['restart', 'ignore', 'block', 'block', 'stop', 'standby', 'fence'],
   start: ['restart', 'block', 'stop', 'fence'],
   stop: ['block', 'block', 'fence'],
   promote: ['restart', 'demote', 'block'],
   demote: ['restart', 'block', 'fence'],
 }
 
-/** Gives one resource of some setups random `on-fail` policies. A blocked stop would break the assumptions of tickets and of DRBD. */
+/**
+ * Gives one resource of some setups random `on-fail` policies. With two sites it depends on the ticket, and the members must know their
+ * stop times. A blocked stop would break the assumptions of DRBD.
+ */
 export function withTrouble(r: Random, setup: Setup): Setup {
-  const [site] = setup.sites
-  if (!site || setup.booth || setup.ordinaryDay || site.hasDrbd || !r.chance(0.3)) return setup
-  const { root, primitives } = factsOf(site)
-  const troubled = primitives.has('db') && r.chance(0.6) ? 'db' : r.pick([...primitives.keys()])
+  const { booth, sites } = setup
+  const [site] = sites
+  const suitsTickets = !booth || (booth.measures && !booth.replicated)
+  if (!site || !suitsTickets || setup.ordinaryDay || site.hasDrbd || !r.chance(booth ? 0.45 : 0.3)) return setup
+  const { primitives } = factsOf(site)
+  const troubled = booth ? 'shop' : primitives.has('db') && r.chance(0.6) ? 'db' : r.pick([...primitives.keys()])
   const added = ['start', ...(primitives.get(troubled)?.promotable ? ['promote', 'demote'] : [])].map(name =>
     tag('op', { id: `${troubled}-${name}`, name, interval: 0 }),
   )
   const withPolicy = ({ attributes }: Tag): Tag =>
-    tag('op', { ...attributes, ...(r.chance(0.6) && { 'on-fail': r.pick(policies[String(attributes.name)] ?? []) }) })
+    tag('op', {
+      ...attributes,
+      ...(r.chance(booth ? 0.9 : 0.6) && { 'on-fail': r.pick(policies[String(attributes.name)] ?? []) }),
+    })
   const lacking = (operations: readonly Tag[]): Tag[] =>
     added.filter(one => operations.every(({ attributes }) => attributes.id !== one.attributes.id))
-  const rewritten = ({ name, attributes, children }: Tag, parent?: unknown): Tag =>
-    name === 'operations' && parent === troubled
-      ? tag(name, attributes, [...children, ...lacking(children)].map(withPolicy))
-      : tag(
-          name,
-          attributes,
-          children.map(child => rewritten(child, attributes.id)),
-        )
-  const sites = [{ ...site, cib: printXml(rewritten(root)) }]
-  return { ...setup, sites, troubled, summary: `${setup.summary}; on-fail for ${troubled}` }
+  const withPolicies = ({ name, attributes, children }: Tag): Tag =>
+    tag(name, attributes, name === 'operations' ? [...children, ...lacking(children)].map(withPolicy) : children)
+  const edit = (one: Tag): Tag =>
+    one.name === 'primitive' && one.attributes.id === troubled
+      ? tag(one.name, one.attributes, one.children.map(withPolicies))
+      : one
+  const summary = `${setup.summary}; on-fail for ${troubled}`
+  return { ...setup, sites: sites.map(one => withEditedCib(one, edit)), troubled, summary }
 }
 
 /** Draws periods in which several operations of the troubled resource fail on one node, with the operator's attempts to end that. */

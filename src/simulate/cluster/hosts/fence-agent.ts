@@ -1,5 +1,6 @@
 import type { Program } from '../../../runtime/resources/agents/program.ts'
 import { closePath, openPath, sharesRing } from '../fabric.ts'
+import type { Fault } from '../schedule.ts'
 import { bothSupplies, type PowerSwitch } from '../setup.ts'
 import { faultOn, type Machine, type Process, report, type Site, setPower, violate, type World } from '../world.ts'
 import type { Behaviour, Steps } from './resource-agent.ts'
@@ -26,11 +27,13 @@ export function fenceAgent(
   const all = [...world.machines.filter(one => one.site === site), ...site.remotes]
   const target = all.find(one => one.name === name)
   const hasRejoined = target !== undefined && sharesRing(machine, target)
+  const disables = ({ kind, on, subject = name }: Fault): boolean =>
+    kind === 'fencing-fails' && on.includes(machine.name) && subject === name
 
   function* steps(): Steps {
     if (action === 'metadata') return { ...ok, output: metadata(file) }
     yield r.between(10, 100)
-    if (device?.notFrom === machine.name || faultOn(world, machine, 'fencing-fails')) {
+    if (device?.notFrom === machine.name || [...world.faults].some(disables)) {
       // A dry run assumes that the start of a device succeeds.
       report(world, machine, { kind: 'Interfered' })
       return failed

@@ -1,5 +1,5 @@
 import { quorumStatus } from '../../../runtime/groups/quorum-info.ts'
-import { faultOn, isRunning, type Machine, type Process, type Site, type World } from '../world.ts'
+import { faultOn, type Machine, type Process, type Site, type World } from '../world.ts'
 import { request } from './system.ts'
 
 /** The state of corosync-qdevice beside one daemon. `ring` and `castsVote` are those of its last poll. */
@@ -60,7 +60,7 @@ export function runQuorumDevice(world: World, site: Site): () => void {
 
 function viewAt(world: World, machine: Machine): View[] {
   const process = machine.processes.get('node')
-  if (!process?.host || !isRunning(machine, 'node')) return []
+  if (!process?.host || !process.daemon || process.stopped) return []
   const { ring, members = [] } = quorumStatus(process.host.node, process.host.state(), 'newest', String) ?? {}
   const connected = !faultOn(world, machine, 'device-unreachable')
   return ring === undefined ? [] : [{ process, ring, size: members.length, connected }]

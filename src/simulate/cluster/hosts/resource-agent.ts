@@ -6,7 +6,17 @@ import { confirm, countGoodMonitor, doubt, forgetDefinition, isDoubted } from '.
 import { attributeAt } from '../daemon-state.ts'
 import { recordPrimary } from '../replicas.ts'
 import { type Fault, isAgentFault } from '../schedule.ts'
-import { type Instance, type Machine, type Process, report, setInstance, violate, type World } from '../world.ts'
+import {
+  faultOn,
+  type Instance,
+  type Machine,
+  type Process,
+  report,
+  setInstance,
+  violate,
+  type World,
+} from '../world.ts'
+import { writeState } from './agent-writes.ts'
 import { addressedBy } from './parameters.ts'
 import { request } from './system.ts'
 
@@ -104,8 +114,10 @@ export function resourceAgent(world: World, daemon: Process, { file, args, env }
   }
 
   function* callTools(resource: string, code: number): Generator<number | Promise<unknown>, void> {
-    if (env.OCF_RESKEY_records_primary && task === 'promote' && code === codes.ok) yield recordPrimary(world, machine)
     waitsForDaemon = true
+    if (env.OCF_RESKEY_records_primary && task === 'promote' && code === codes.ok) yield recordPrimary(world, machine)
+    if (env.OCF_RESKEY_writes_in?.split(' ').includes(task) && (recurring || task !== 'monitor'))
+      yield* writeState(world, machine, resource, task)
     if (env.OCF_RESKEY_sets_attribute && recurring) yield setAttribute(world, machine, `state-${primitive}`, '1')
     // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
     const scoring = ['promote', 'demote', 'stop', ...(scoresAtStart ? ['start', 'monitor'] : [])]
@@ -170,7 +182,8 @@ function setAttribute(world: World, machine: Machine, name: string, value: strin
 /** Sets the promotion score as `crm_master` does, and waits for the daemon's answer. */
 function* setScore(world: World, machine: Machine, resource: string): Generator<Promise<unknown>, void> {
   const instance = machine.resources.get(resource)
-  const value = instance ? String(instance.promoted ? 10 : 5) : null
+  const isEligible = instance?.promoted || (instance && !faultOn(world, machine, 'replica-lags'))
+  const value = isEligible ? String(instance.promoted ? 10 : 5) : null
   if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
   // The agent also sets a dampened and a private attribute, as the ping and PAF agents do.
   for (const more of [

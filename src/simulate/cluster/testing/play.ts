@@ -3,15 +3,16 @@ import type { Spec } from '../daemons.ts'
 import { runSchedule } from '../run.ts'
 import { mutatedSpec, simulatedMutants } from '../spec.ts'
 import type { Scheduled } from '../variants.ts'
+import { kindOf } from '../world.ts'
 
-/** The violated property of a run, if any, and its log. */
+/** The property whose violation has ended a run, if any, the kinds of its lapses, and its log. */
 export async function play(
   trial: Scheduled,
   faults = trial.faults,
-): Promise<{ property: string | undefined; log: string }> {
+): Promise<{ property: string | undefined; lapses: string[]; log: string }> {
   const lines: string[] = []
-  const { violation } = await runSchedule(trial, faults, line => lines.push(line))
-  return { property: violation?.property, log: lines.join('\n') }
+  const { violation, lapses } = await runSchedule(trial, faults, line => lines.push(line))
+  return { property: violation?.property, lapses: lapses.map(kindOf), log: lines.join('\n') }
 }
 
 /** The spec with one change in a machine, for a fault that needs clocks or a cluster, and that no model catches. */

@@ -91,21 +91,24 @@ test('a node that no device covers is a problem while resources run', async () =
 })
 
 test.each([
-  ['reports that', false, undefined],
-  ['still shows the state from before', true, 'honestStatus'],
+  ['reports that', false, []],
+  ['still shows the state from before', true, ['unmonitored']],
 ])(
   'a resource runs on a node whose daemon was killed and which cannot be fenced; the other node %s',
-  async (_, isStale, property) => {
+  async (_, isStale, causes) => {
     const setup = pair()
     const faults = [fault(19_000, 'fencing-fails', 'a1', 60_000), fault(20_000, 'kill', 'a2', 60_000)]
     function observe({ clock, machines: [a1] }) {
       clock.at(18_000, () => {
         const process = a1.processes.get('node')
-        const calm = process.host.state()
-        if (isStale) process.host = { ...process.host, state: () => calm }
+        const [calm, status] = [process.host.state(), process.daemon.status()]
+        if (!isStale) return
+        process.host = { ...process.host, state: () => calm }
+        process.daemon = { ...process.daemon, status: () => status }
       })
     }
-    const { violation } = await runSchedule({ spec, setup, facts: setup.sites.map(factsOf), seed: 1, observe }, faults)
-    expect(violation?.property, violation?.text).toBe(property)
+    const run = await runSchedule({ spec, setup, facts: setup.sites.map(factsOf), seed: 1, observe }, faults)
+    expect(run.violation).toBeUndefined()
+    expect(run.lapses.map(one => one.cause)).toEqual(causes)
   },
 )
