@@ -589,18 +589,22 @@ export function listedVotes(s: Settings_): number {
 
 /**
  * The votes that a partition's nodes need if the device or the tie-breaker favours it. Its `quorum` may still be the configured one.
+ * `mayShrink`: an option can lower the quorum.
  */
-export function fewestVotes(s: Settings_, quorum: number, tieBreaker: TieBreaker): number {
+export function fewestVotes(s: Settings_, quorum: number, tieBreaker: TieBreaker, mayShrink: boolean): number {
+  if (mayShrink) {
+    return 1
+  }
   const needed = int(
-    Math.min(quorum, int(div(expectedOf(s), 2, '135:28') + 1, '135:28')) - (votesOfDevice(s) ?? 0),
-    '135:16',
+    Math.min(quorum, int(div(expectedOf(s), 2, '137:28') + 1, '137:28')) - (votesOfDevice(s) ?? 0),
+    '137:16',
   )
-  return Math.max(1, tieBreaker.kind === 'Off' ? needed : Math.min(needed, div(expectedOf(s), 2, '136:67')))
+  return Math.max(1, tieBreaker.kind === 'Off' ? needed : Math.min(needed, div(expectedOf(s), 2, '138:67')))
 }
 
 /** Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes. */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '146:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '148:20') >= 2)
 }

@@ -413,7 +413,7 @@ function onStart(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '305:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
+      alter(valueAt(state.known, self, '304:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
     ),
   )
   state.floor = x.wrote(70, mine(x).expected)
@@ -967,7 +967,7 @@ function receiveNodeInfo(
   const leaves = has(flags, 'Leaving')
   const adopts = !state.quorate && has(flags, 'Quorate')
   if (x.asked(26, adopts)) {
-    state.known = x.wrote(27, put(state.known, self, alter(valueAt(state.known, self, '413:17'), { expected })))
+    state.known = x.wrote(27, put(state.known, self, alter(valueAt(state.known, self, '412:17'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
   state.known = x.wrote(28, put(state.known, peer, NodeRecord$({ votes, expected: theirs, flags, member: !leaves })))
@@ -979,7 +979,7 @@ function receiveNodeInfo(
   if (x.asked(32, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, adopts || leaves, leaves)
   }
-  const peerFlags = valueAt(state.known, peer, '424:21').flags
+  const peerFlags = valueAt(state.known, peer, '423:21').flags
   if (x.asked(33, waits(x) && has(peerFlags, 'Quorate') && !has(peerFlags, 'WaitingForAll'))) {
     setWaiting(x, false)
   }
@@ -992,7 +992,7 @@ function receiveNodeInfo(
 function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
   if (!x.asked(35, has(keysOf(state.known), peer))) return // the node is unknown
-  const adopts = !state.quorate && has(valueAt(state.known, peer, '432:45').flags, 'Quorate')
+  const adopts = !state.quorate && has(valueAt(state.known, peer, '431:45').flags, 'Quorate')
   const now: number = adopts ? votes : Math.max(state.deviceVotes, votes)
   if (!x.asked(36, now !== state.deviceVotes)) return // nothing new
   state.deviceVotes = x.wrote(37, now)
@@ -1350,9 +1350,12 @@ function tally(x: VotequorumReading): Tally {
     expected: highestExpected(x),
     tieBreaker: tieBreaker(x),
     listed: listedVotes(state.settings),
-    fewest: state.standing || config.allowDownscale || pair(x)
-      ? 1
-      : fewestVotes(state.settings, state.quorum, tieBreaker(x)),
+    fewest: fewestVotes(
+      state.settings,
+      state.quorum,
+      tieBreaker(x),
+      state.standing || config.allowDownscale || pair(x),
+    ),
   })
 }
 
@@ -1500,26 +1503,26 @@ const sites: readonly Site[] = [
   /* 15 */ { kind: 'if', file, line: 252, column: 15, text: 'not syncing' },
   /* 16 */ { kind: 'assign', file, line: 258, column: 5, text: 'waiting := still', field: 'waiting' },
   /* 17 */ { kind: 'assign', file, line: 263, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 18 */ { kind: 'if', file, line: 286, column: 8, text: 'syncing' },
-  /* 19 */ { kind: 'assign', file, line: 294, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
-  /* 20 */ { kind: 'assign', file, line: 295, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
-  /* 21 */ { kind: 'if', file, line: 367, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 22 */ { kind: 'assign', file, line: 374, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 23 */ { kind: 'assign', file, line: 375, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
-  /* 24 */ { kind: 'assign', file, line: 376, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
-  /* 25 */ { kind: 'if', file, line: 381, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 26 */ { kind: 'if', file, line: 413, column: 8, text: 'adopts' },
-  /* 27 */ { kind: 'assign', file, line: 413, column: 17, text: 'known[self].expected := expected', field: 'known' },
-  /* 28 */ { kind: 'assign', file, line: 415, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 29 */ { kind: 'assign', file, line: 416, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 30 */ { kind: 'if', file, line: 417, column: 8, text: 'votes > 1' },
-  /* 31 */ { kind: 'assign', file, line: 418, column: 7, text: 'lastManActive := false', field: 'standing' },
-  /* 32 */ { kind: 'if', file, line: 421, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 33 */ { kind: 'if', file, line: 425, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
-  /* 34 */ { kind: 'if', file, line: 426, column: 8, text: 'peer == self and leaves' },
-  /* 35 */ { kind: 'when', file, line: 431, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
-  /* 36 */ { kind: 'when', file, line: 434, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 37 */ { kind: 'assign', file, line: 435, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 18 */ { kind: 'if', file, line: 285, column: 8, text: 'syncing' },
+  /* 19 */ { kind: 'assign', file, line: 293, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
+  /* 20 */ { kind: 'assign', file, line: 294, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 21 */ { kind: 'if', file, line: 366, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 22 */ { kind: 'assign', file, line: 373, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 23 */ { kind: 'assign', file, line: 374, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 24 */ { kind: 'assign', file, line: 375, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 25 */ { kind: 'if', file, line: 380, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 26 */ { kind: 'if', file, line: 412, column: 8, text: 'adopts' },
+  /* 27 */ { kind: 'assign', file, line: 412, column: 17, text: 'known[self].expected := expected', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 414, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 29 */ { kind: 'assign', file, line: 415, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 30 */ { kind: 'if', file, line: 416, column: 8, text: 'votes > 1' },
+  /* 31 */ { kind: 'assign', file, line: 417, column: 7, text: 'lastManActive := false', field: 'standing' },
+  /* 32 */ { kind: 'if', file, line: 420, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 33 */ { kind: 'if', file, line: 424, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
+  /* 34 */ { kind: 'if', file, line: 425, column: 8, text: 'peer == self and leaves' },
+  /* 35 */ { kind: 'when', file, line: 430, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
+  /* 36 */ { kind: 'when', file, line: 433, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 37 */ { kind: 'assign', file, line: 434, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
   /* 38 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'votes > 0' },
   /* 39 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 18, column: 9, text: 'floor := votes', field: 'floor' },
   /* 40 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 12, text: 'tracks()' },
@@ -1549,32 +1552,32 @@ const sites: readonly Site[] = [
   /* 64 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 79, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
   /* 65 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 79, column: 60, text: 'deviceName := None', field: 'deviceName' },
   /* 66 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 110, column: 8, text: 'not config.steadyDevice' },
-  /* 67 */ { kind: 'if', file, line: 304, column: 8, text: 'config.promises is Corosync31' },
-  /* 68 */ { kind: 'assign', file, line: 304, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 69 */ { kind: 'assign', file, line: 305, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
-  /* 70 */ { kind: 'assign', file, line: 306, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 71 */ { kind: 'if', file, line: 312, column: 8, text: 'not syncing' },
-  /* 72 */ { kind: 'assign', file, line: 313, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 73 */ { kind: 'assign', file, line: 314, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 74 */ { kind: 'assign', file, line: 317, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 75 */ { kind: 'assign', file, line: 318, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 76 */ { kind: 'if', file, line: 323, column: 8, text: 'size(view) > 1' },
-  /* 77 */ { kind: 'if', file, line: 327, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
-  /* 78 */ { kind: 'assign', file, line: 328, column: 5, text: 'previous := current', field: 'previous' },
-  /* 79 */ { kind: 'assign', file, line: 329, column: 5, text: 'current := view', field: 'current' },
-  /* 80 */ { kind: 'assign', file, line: 330, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 81 */ { kind: 'assign', file, line: 331, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 82 */ { kind: 'if', file, line: 333, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 83 */ { kind: 'if', file, line: 334, column: 8, text: 'config.speaking == AtOnce' },
-  /* 84 */ { kind: 'when', file, line: 337, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
-  /* 85 */ { kind: 'when', file, line: 341, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 86 */ { kind: 'when', file, line: 345, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 87 */ { kind: 'when', file, line: 391, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
-  /* 88 */ { kind: 'if', file, line: 393, column: 14, text: 'not synchronised()' },
-  /* 89 */ { kind: 'assign', file, line: 393, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 90 */ { kind: 'if', file, line: 398, column: 49, text: 'registers' },
-  /* 91 */ { kind: 'if', file, line: 403, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 92 */ { kind: 'assign', file, line: 403, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 67 */ { kind: 'if', file, line: 303, column: 8, text: 'config.promises is Corosync31' },
+  /* 68 */ { kind: 'assign', file, line: 303, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 69 */ { kind: 'assign', file, line: 304, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
+  /* 70 */ { kind: 'assign', file, line: 305, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 71 */ { kind: 'if', file, line: 311, column: 8, text: 'not syncing' },
+  /* 72 */ { kind: 'assign', file, line: 312, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 73 */ { kind: 'assign', file, line: 313, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 74 */ { kind: 'assign', file, line: 316, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 75 */ { kind: 'assign', file, line: 317, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 76 */ { kind: 'if', file, line: 322, column: 8, text: 'size(view) > 1' },
+  /* 77 */ { kind: 'if', file, line: 326, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
+  /* 78 */ { kind: 'assign', file, line: 327, column: 5, text: 'previous := current', field: 'previous' },
+  /* 79 */ { kind: 'assign', file, line: 328, column: 5, text: 'current := view', field: 'current' },
+  /* 80 */ { kind: 'assign', file, line: 329, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 81 */ { kind: 'assign', file, line: 330, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 82 */ { kind: 'if', file, line: 332, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 83 */ { kind: 'if', file, line: 333, column: 8, text: 'config.speaking == AtOnce' },
+  /* 84 */ { kind: 'when', file, line: 336, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
+  /* 85 */ { kind: 'when', file, line: 340, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 86 */ { kind: 'when', file, line: 344, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 87 */ { kind: 'when', file, line: 390, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
+  /* 88 */ { kind: 'if', file, line: 392, column: 14, text: 'not synchronised()' },
+  /* 89 */ { kind: 'assign', file, line: 392, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 90 */ { kind: 'if', file, line: 397, column: 49, text: 'registers' },
+  /* 91 */ { kind: 'if', file, line: 402, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 92 */ { kind: 'assign', file, line: 402, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
   /* 93 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 43, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
   /* 94 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 50, column: 8, text: 'not isKnown(node)' },
   /* 95 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 51, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
@@ -1590,7 +1593,7 @@ const sites: readonly Site[] = [
   /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 105, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
   /* 106 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 107, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
   /* 107 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 133, column: 8, text: 'config.allowDownscale' },
-  /* 108 */ { kind: 'when', file, line: 443, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'when', file, line: 442, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
   /* 109 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 43, column: 8, text: 'answer is Ok and not registered()' },
   /* 110 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 44, column: 7, text: 'registering := Some(name)', field: 'registering' },
   /* 111 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 70, column: 10, text: 'answer is Ok', reason: 'there is no such device' },

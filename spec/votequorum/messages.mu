@@ -131,7 +131,9 @@ fn expectedOf(s: Settings): int =
 fn listedVotes(s: Settings): int = max(nodelistVotes(s.votes), expectedOf(s) - (votesOfDevice(s) ?? 0))
 
 /// The votes that a partition's nodes need if the device or the tie-breaker favours it. Its `quorum` may still be the configured one.
-fn fewestVotes(s: Settings, quorum: int, tieBreaker: TieBreaker): int {
+/// `mayShrink`: an option can lower the quorum.
+fn fewestVotes(s: Settings, quorum: int, tieBreaker: TieBreaker, mayShrink: bool): int {
+  if mayShrink { return 1 }
   let needed = min(quorum, expectedOf(s) div 2 + 1) - (votesOfDevice(s) ?? 0)
   return max(1, if tieBreaker is Off then needed else min(needed, expectedOf(s) div 2))
 }

@@ -271,8 +271,7 @@ machine Votequorum {
       expected: highestExpected(),
       tieBreaker: tieBreaker(),
       listed: listedVotes(settings),
-      fewest: if lastManActive or config.allowDownscale or pair() then 1
-      else fewestVotes(settings, quorum, tieBreaker())
+      fewest: fewestVotes(settings, quorum, tieBreaker(), lastManActive or config.allowDownscale or pair())
     )
 
   routine announce() {

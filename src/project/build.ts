@@ -1,6 +1,6 @@
 /* The script `build` of the package. Node runs it from source. It ignores type errors, which `npm run types` reports. */
 
-import { execFileSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { utimesSync } from 'node:fs'
 import path from 'node:path'
 
@@ -9,7 +9,8 @@ const root = path.resolve(import.meta.dirname, '..', '..')
 const isForCoverage = process.argv.includes('--coverage')
 
 function run(script: string, ...args: readonly string[]): void {
-  execFileSync(process.execPath, [script, ...args], { cwd: root, stdio: 'inherit' })
+  const { status } = spawnSync(process.execPath, [script, ...args], { cwd: root, stdio: 'inherit' })
+  if (status !== 0) process.exit(status ?? 1)
 }
 
 run('node_modules/nearley/bin/nearleyc.js', 'src/lang/grammar.ne', '-o', 'src/lang/grammar.gen.ts')

@@ -9,14 +9,15 @@
 /// They omit one thing: every member installs every ring that it is in, whereas in Totem the next change may interrupt that.
 
 use totem/types: Ring, Multicast, SyncDone, Regular, RenewRing, Transitional
-use votequorum/messages: QuorumChanged, Tally, VotesCounted
-use cluster/properties: PoweredOff, PoweredOn, ChangesOwed
+use votequorum/messages: QuorumChanged, Settings, Tally, TieBreaker, VotesCounted, fewestVotes, listedVotes
+use cluster/properties: PoweredOff, PoweredOn, ChangesOwed, Contested, Isolated, Reconnected
 use cluster/disruptions: ContactLost
 use cluster/controller: ReadyToExit
 use cluster/messages: ControllerMessage, Announce, Announced
 use cluster/stacks: read
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentResult
+use cluster/models/quorum-files: nodeIds, settingsFor
 
 type OrderedMessage as "Said" = { msg as "word": ControllerMessage, from: Node }
 
@@ -34,6 +35,9 @@ message Here
 message Welcome(boots: int)
 message Switch(node: Node)
 message Switched(node: Node)
+/// A fabric device cuts a machine off from its storage, or connects it again.
+message Disconnect(node: Node)
+message Connect(node: Node)
 message KillDaemon
 message Renew
 
@@ -47,7 +51,7 @@ signal DaemonExited as "Dark"
 /// the others do receive that message, in the transitional configuration. `Overhear`: it is cut off when it has received the
 /// next message of another member, which the rest receive only in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
 /// `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
-/// `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
+/// `Mend`: the network heals. `Unplug`: a machine loses its power. `Wreck`: it does so for good. `KillAll`: all daemons are killed.
 signal Part(alone: Node)
 /// These nodes are cut off together.
 signal Divide(side: set<Node>)
@@ -59,6 +63,7 @@ signal BootAlone
 signal BootTogether
 signal Mend
 signal Unplug(node: Node)
+signal Wreck(node: Node)
 signal KillAll
 /// The daemon of this node is killed.
 signal Kill
@@ -115,11 +120,15 @@ machine Room {
     /// Machines that are losing their power, and the fencers that wait for it.
     switched: map<Node, set<Node>> = {}
     off: set<Node> = {}
+    wrecked: set<Node> = {}
+    /// The machines without access to their storage.
+    isolated: set<Node> = {}
     boots: map<Node, int> = {}
   }
   fn peersOf(node: Node): set<Node> = { n for n, r in rings where r == rings[node] }
 
   on Here from peer {
+    when peer not in wrecked else "the machine does not boot"
     if peer in off {
       off := off - { peer }
       boots[peer] := (get(boots, peer) ?? 0) + 1
@@ -190,6 +199,24 @@ machine Room {
   on Unplug(node) {
     emit ContactLost(machines: { node })
     switch(node, {})
+  }
+
+  on Wreck(node) {
+    wrecked := wrecked + { node }
+    emit Unplug(node)
+  }
+  on Disconnect(node) from peer {
+    isolated := isolated + { node }
+    emit Isolated(machine: node)
+    send Switched(node) to peer
+  }
+  on Connect(node) from peer {
+    if node in rings and 2 * size(peersOf(node)) <= size(keys(rings) + off) {
+      emit Contested(machine: node)
+    }
+    emit Reconnected(machine: node, clean: get(rings, node) == get(rings, peer))
+    isolated := isolated - { node }
+    send Switched(node) to peer
   }
 
   routine switch(node: Node, fencers: set<Node>) {
@@ -305,8 +332,12 @@ machine RoomPort {
     nodes: int = 0
     /// It is false in a model that breaks an assumption of the second guarantee.
     owesChanges: bool = true
-    /// A ring with this node has quorum whatever its size.
-    tieBreaker: Node? = None
+    /// A quorum device votes for the ring with this node, which therefore has quorum whatever its size.
+    favoured: Node? = None
+    /// Half of the `nodes` have quorum if they include the highest.
+    breaksTies: bool = false
+    /// `last_man_standing` or `allow_downscale` is set. Neither lowers the quorum in these models.
+    mayShrink: bool = false
     /// Otherwise the daemon waits for `JoinRing`.
     joinsAtStart: bool = true
     /// The fence device reports its success after a delay.
@@ -317,6 +348,8 @@ machine RoomPort {
     unwired: set<Node> = {}
     /// `switch` can also unfence a node, which takes time.
     unfences: bool = false
+    /// `switch` only isolates a machine, which keeps running. Its topology is `storageSwitch`.
+    isolates: bool = false
     topology: Topology = Topology(levels: [], devices: devices)
     /// The stack has `ControllerWords`, quorum may change within a ring, and the topology comes late.
     general: bool = false
@@ -378,7 +411,8 @@ machine RoomPort {
     when welcomed else "the input is for an earlier incarnation"
     let votes = size(members)
     complete := complete or votes >= config.all
-    let enough = complete and (votes >= config.quorum or exists n in members: Some(n) == config.tieBreaker)
+    let enough =
+      complete and (votes >= config.quorum or winsTie(members) or exists n in members: Some(n) == config.favoured)
     announce(
       QuorumChanged(
         quorate: enough != isRevoted,
@@ -390,6 +424,8 @@ machine RoomPort {
     )
     emit SyncDone(ring: current)
   }
+  fn winsTie(members: set<Node>): bool =
+    config.breaksTies and 2 * size(members) == config.nodes and nodeIds[config.nodes - 1] in members
   on Revote {
     isRevoted := not isRevoted
     if ringVerdict is Some(it) { announce(it with { quorate: not it.quorate }) }
@@ -403,13 +439,23 @@ machine RoomPort {
         total: now.total,
         quorum: now.quorum,
         expected: now.expected,
-        tieBreaker: Off,
-        listed: if config.nodes > 0 then config.nodes else max(config.all, 2 * config.quorum - 1),
-        fewest: if config.tieBreaker == None then config.quorum else 1
+        tieBreaker: tieBreaker(),
+        listed: listedVotes(quorumSettings()),
+        fewest: fewestVotes(quorumSettings(), config.quorum, tieBreaker(), config.mayShrink)
       )
     )
     emit QuorumChanged(now.quorate, members: now.members, total: now.total, quorum: now.quorum, expected: now.expected)
   }
+
+  /// The file that gives this quorum.
+  fn quorumSettings(): Settings {
+    let count =
+      if config.nodes > 0 then config.nodes
+      else if config.favoured != None then config.quorum
+      else max(config.all, 2 * config.quorum - 1)
+    return settingsFor(count, config.quorum, config.favoured != None)
+  }
+  fn tieBreaker(): TieBreaker = if config.breaksTies then Highest else Off
 
   on QueryTopology(node) {
     if config.general {
@@ -428,7 +474,13 @@ machine RoomPort {
     emit FenceAgentResult(device: "switch", node: node, done: false)
   }
   on CallFenceAgent(device, node, action) {
-    if device == "switch" and action != "on" and self not in config.unwired {
+    if device == "switch" and config.isolates {
+      if action == "on" {
+        send Connect(node) to config.room
+      } else {
+        send Disconnect(node) to config.room
+      }
+    } else if device == "switch" and action != "on" and self not in config.unwired {
       if config.general { fenceCalls := fenceCalls + { node } }
       if config.lagging { arm switches(node) } else { send Switch(node) to config.room }
     } else if device == "switch" and action == "on" and config.unfences {
@@ -486,5 +538,9 @@ const twoSupplies: Topology = Topology(
   devices: [working with { name: "spare" }, working]
 )
 const outdatedList: Topology = Topology(levels: [], devices: [working with { name: "foreign" }, working])
+const storageSwitch: Topology = Topology(
+  levels: [],
+  devices: [working with { actions: Some({ "off", "on" }), unfences: true }]
+)
 
 stack Rooms = Room

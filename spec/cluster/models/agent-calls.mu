@@ -10,11 +10,16 @@ use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompare
 use cluster/outcomes: AgentResult
 use cluster/properties: SoundPlans
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Gone, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Gone, RoomPort, Rooms, Ordered
 use cluster/models/cibs: bare, promotable, redefined, sized
 use cluster/models/migration: migrating
-use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
+use policy/state: started
+use cluster/models/agents: labelIn
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules, suspects, isAdmitting
 
 /// The label of the parameters selects an instance. A call without any acts on the default one, which belongs to someone else.
 machine Instances {
@@ -46,11 +51,11 @@ machine Instances {
   }
 }
 
-stack Parameterised = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, FenceScheduler, Fencer, Controller,
-  Executor, Instances, Console
+stack Parameterised = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Instances, Console
 
 /// A promoted instance is deleted. The CIB then has no parameters for its demotion.
-model PromotedDeleted {
+model PromotedDeleted of ControllerRules {
   nodes members: 1 of Parameterised {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: promotable(redefined(sized(1), "test"), false), comparesPlans: false },
@@ -64,6 +69,10 @@ model PromotedDeleted {
     operator Command(wish in { Replace }) at members <= 1
   }
   monitors SoundPlans
+  always covers:
+    forall n in members, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in members: m.Instances.active == {} or suspects(n, m.id, { "web": started })
   always ownResourceOnly: keys(1.tasks) subset { "test" }
   sometimes deleted: get(1.tasks, "test") == Some({ taskStart, taskPromote, taskDemote, taskStop })
   expect holds, distinct 167
@@ -76,7 +85,7 @@ fn migratingDevice(inout given: Cluster) {
 }
 
 /// The device's node shuts down. The gate would refuse its migration, and the node could never leave.
-model DeviceMoves {
+model DeviceMoves of ControllerRules {
   nodes members: 2 of Parameterised {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: migratingDevice(sized(2)), comparesPlans: false },
@@ -90,6 +99,10 @@ model DeviceMoves {
     operator Command(wish in { Shutdown }) at { 1 } <= 1
   }
   monitors SoundPlans
+  always covers:
+    forall n in members, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in members: m.Instances.active == {} or suspects(n, m.id, { "web": started })
   begins runs: 1.Instances.active != {} and forall n in members: n.idle
   sometimes moves: not 1.up and 2.Instances.active != {}
   expect holds, distinct 172

@@ -16,8 +16,11 @@ use cluster/models/cibs: set, sized, value, withOption
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/configuration-changes: PairChanges
 use cluster/models/life-cycle: Prepare, RebuiltCluster, ReloadFile, exported
-use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest, Trials, web
+use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Trials, web
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 signal StartByHand
 signal ConfirmBlindly(node: Node)
@@ -34,8 +37,8 @@ machine CarelessOperator {
   }
 }
 
-stack Mishandled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, CarelessOperator
+stack Mishandled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, CarelessOperator
 
 /// The resource runs on node 1 of a pair. That node is put in standby, or its daemon is killed.
 model AssumptionsMet of ClusterGuarantees {
@@ -64,11 +67,13 @@ model RequiresOnlyQuorum of AssumptionsMet {
   expect violated once
 }
 
-/// The daemon restarts before it is fenced, and nothing finds its resource.
+/// The resource runs on node 2 before the cluster starts, and nothing finds it.
 model WithoutProbes of AssumptionsMet {
-  nodes members { Controller { initial: withOption(sized(2), "enable-startup-probes", false) } }
-  world { restarts }
-  within fewRings: 3.highest <= 4
+  nodes members {
+    Controller { initial: withOption(sized(2), "enable-startup-probes", false) },
+    Trials { primaries: { 2 } }
+  }
+  begins settled: true
   expect violated once
 }
 

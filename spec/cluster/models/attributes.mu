@@ -14,9 +14,13 @@ use cluster/fencer: Fencer
 use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
-use cluster/models/world: FragileDisk, Trials
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, LoseToken, Part, Mend, working
+use cluster/models/world: FragileDisk
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, LoseToken, Part, Mend, working, Ordered
 use cluster/models/editor: PromptDisk
+use cluster/models/agents: Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
 
 signal SetScore(node: Node)
 signal SetPing(private: bool)
@@ -64,10 +68,10 @@ machine AttributeCalls {
   }
 }
 
-stack Attributed = RoomPort, FragileDisk, PromptDisk, Replicator, Attributes, FenceScheduler, Fencer, Controller,
-  Executor, Trials, AttributeCalls
+stack Attributed = RoomPort, FragileDisk, PromptDisk, Replicator, Attributes, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, AttributeCalls
 
-base model AttributeRules {
+base model AttributeRules of ControllerRules {
   nodes members: 2 of Attributed {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: unscored(promotable(sized(2), false)), comparesPlans: false },
@@ -127,7 +131,7 @@ model ScoreDuringReform of AttributeRules {
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
-model ScoreFenced {
+model ScoreFenced of ControllerRules {
   nodes weak: 1 of Attributed {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: frozen(unscored(promotable(sized(2), false))), comparesPlans: false },
@@ -152,6 +156,10 @@ model ScoreFenced {
     operator Mend at room <= 1
   }
   monitors SoundPlans
+  always covers:
+    forall n in weak + strong, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in weak + strong: suspects(n, m.id, heldOn(m, o))
   begins idle: forall a in weak, b in strong: a.Trials.promoted and a.steps == {} and a.replica == b.replica
   sometimes returns:
     forall n in strong: 1 in n.fencedOnce and n.Controller.phase == Acting and 1 in n.Controller.members
@@ -186,7 +194,7 @@ model AttributeDampened of AttributeRules {
 }
 
 /// The score that a start sets aborts the transition. The instance must still be notified of its start.
-model ScoreNotified {
+model ScoreNotified of ControllerRules {
   nodes members: 1 of Attributed {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: unscored(promotable(sized(1), true)), comparesPlans: false },

@@ -2,8 +2,7 @@
 /// kept aside. cluster/mutants/authority leaves out each clause.
 
 use votequorum/messages: SetExpectedVotes
-use cluster/messages: Announce, FirstCib
-use cluster/replication/claims: HeirsChanged, HeirsFound
+use cluster/messages: Announce
 use cluster/properties: ActiveOnce, ChangesKept, ChangesOwed, FencedIsOff, NoRevival, SoundPlans
 use cluster/controller: Controller
 use cluster/executor: Executor
@@ -16,18 +15,10 @@ use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken
 use cluster/models/cibs: bare, sized, withQuorumPolicy, withStuck
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/editor: Editor, PromptDisk
-use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest, Trials
-
-/// Stands in for the runtime's record of the heirs, at its most generous: the next daemon always finds it.
-machine HeirsRecord {
-  durable {
-    recorded: HeirsChanged? = None
-  }
-  on HeirsChanged as now { recorded := Some(now) }
-  on FirstCib {
-    if recorded is Some(it) { emit HeirsFound(heirs: it.heirs, revision: it.revision) }
-  }
-}
+use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest
+use cluster/models/agents: Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 /// An operator ends the wait for absent nodes, and so accepts the loss of their changes.
 signal Override
@@ -44,13 +35,14 @@ machine Overrider {
   }
 }
 
-stack WithHeirs = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, HeirsRecord, Overrider, Leases, FenceScheduler,
-  Fencer, Controller, Executor, Trials, Console
+stack Overridable = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Overrider, Leases, FenceScheduler, Fencer,
+  Records, Inheritance, Controller, Executor, Trials, Console
 
 /// Either node of a pair can be quorate alone, also after a restart, as with a quorum device.
 model PairAuthority of ClusterGuarantees {
-  nodes members: 2 of WithHeirs {
+  nodes members: 2 of Overridable {
     RoomPort { room: 3, quorum: 1, nodes: 2 },
+    Records { storesHeirs: true },
     Controller { initial: sized(2), comparesPlans: false },
     Console { base: sized(2) },
     Replicator { comparesDigests: false }

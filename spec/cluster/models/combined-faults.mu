@@ -9,11 +9,13 @@ use cluster/fencer: CallFenceAgent
 use cluster/messages: Announce, Serving
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, withOption
-use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequest, web, primary
+use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
   Unplug, Kill, KillAll, twoSupplies, outdatedList
+use cluster/models/agents: Fail, web, primary, Trials
+use cluster/models/rules: ControllerRules
 
-base model ClusterGuarantees {
+base model ClusterGuarantees of ControllerRules {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: sized(3), comparesPlans: false },

@@ -1,22 +1,24 @@
 /// One change deletes or renames the members of a running group (`cluster/deletions`).
 
 use policy/cib: Operation, ResourceEntry
-use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
+use policy/ocf: taskStop
 use policy/state: unknown
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, CallDue, RunAgent,
-  TicketStopped
-use cluster/outcomes: AgentResult, Job
-use cluster/properties: NoFailedPlan, ChangesKept
+use cluster/messages: Cluster, RunAgent, TicketStopped
+use cluster/properties: NoFailedPlan, ChangesKept, Activated, Deactivated
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, RoomPort, Rooms
 use cluster/models/cibs: preferringB, sized, ticketed, value, withOption
-use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, probe
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
+use cluster/models/agents: Trials, CallLog
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules
 
 const stopTimeout: int = 300_000
 
@@ -33,67 +35,29 @@ fn grouped(count: int, names: list<text>): Cluster {
   return cluster with { cib: cluster.cib with { resources: resources } }
 }
 
-/// The agents of a web server and its file system, which has the name `files`, `mount` or `volume`. Any other name is an address.
-machine Services {
-  config {
-    /// The services that cannot be stopped.
-    stuck: set<text> = {}
-  }
-  durable {
-    active: set<text> = {}
-    /// The names under which they were started.
-    started: set<text> = {}
-  }
+/// The resources are a web server and its file system, which has the name `files`, `mount` or `volume`.
+const mounts: map<text, text> = { "mount": "files", "volume": "files" }
+
+/// A stop has the configured timeout, and a ticket is reported free only when no resource is active.
+monitor Thoroughness {
   state {
-    stopped: set<text> = {}
-    wasHurried: bool = false
-    wasReleasedEarly: bool = false
+    running: set<text> = {}
   }
-  timer takes(job: Job) = 1s
-
-  fn serviceOf(job: Job): text = if job.name in { "mount", "volume" } then "files" else job.name
-
-  on start {
-    if started != {} {
-      emit Inherited(probes: { probe with { name: name }: false for name in started })
-    }
-  }
-  on RunAgent(job) {
-    emit CallDue(job)
-    wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout
-    arm takes(job)
-  }
-  on takes(job) {
-    if job.task == taskMonitor {
-      report(job, if serviceOf(job) in active then exitOk else exitNotRunning)
-      return
-    }
-    let fails = job.task == taskStop and job.name in config.stuck
-    if job.task == taskStart {
-      active := active + { serviceOf(job) }
-      started := started + { job.name }
-    } else if not fails {
-      active := active - { serviceOf(job) }
-      started := started - { job.name }
-      stopped := stopped + { job.name }
-    }
-    report(job, if fails then exitError else exitOk)
-  }
-  on CompareParameters(job) { emit ParametersCompared(job, change: Same) }
-  on TicketStopped { wasReleasedEarly := wasReleasedEarly or active != {} }
-  routine report(job: Job, code: int) {
-    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
-  }
+  on RunAgent(job) at node { assert inTime: job.task != taskStop or job.timeout == stopTimeout }
+  on Activated(role) at node { running := running + { role.resource } }
+  on Deactivated(role) at node { running := running - { role.resource } }
+  on TicketStopped at node { assert stoppedFirst: running == {} }
 }
 
-stack Serviced = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Services, Console
+stack Serviced = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, CallLog, Console
 
 /// The group is deleted, and the daemon is killed at any time. The stops keep their order and their timeout.
-model GroupDeleted {
+model GroupDeleted of ControllerRules {
   nodes members: 1 of Serviced {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: grouped(1, ["files", "web"]), comparesPlans: false },
+    Trials { aliases: mounts },
     Console { base: grouped(1, []) },
     Replicator { comparesDigests: false }
   }
@@ -106,18 +70,17 @@ model GroupDeleted {
     operator Kill at members <= 1
     operator Command(wish in { Replace }) at members <= 1
   }
-  monitors ChangesKept, NoFailedPlan
+  monitors ChangesKept, NoFailedPlan, Thoroughness
   fair weak deliver, restarts
   fair strong timers
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
-  always inOrder: forall n in members: "web" in n.Services.active implies "files" in n.Services.active
-  always inTime: forall n in members: not n.wasHurried
+  always inOrder: forall n in members: "web" in n.services implies "files" in n.services
   always carriedOut:
     forall n in members:
       n.up and n.idle and n.replica.cluster.source != ""
-        implies n.Services.active == {} and (n.deletions == {} or size(n.Controller.members) < size(members))
+        implies n.services == {} and (n.deletions == {} or size(n.Controller.members) < size(members))
   always eventually rests: forall n in members: n.up and n.idle
-  sometimes deleted: exists n in members: "files" in n.stopped
+  sometimes deleted: exists n in members: "files" in toSet(n.stops)
   expect holds, distinct 328
 }
 
@@ -153,7 +116,7 @@ model DeletionMissed of GroupDeletedOnPair {
 /// The file system gets another name. The probe by that name must not find what the stop by the old name then unmounts.
 model MemberRenamed of GroupDeleted {
   nodes members { Console { base: grouped(1, ["mount", "web"]) } }
-  always carriedOut: 1.up and 1.idle implies 1.Services.active == { "files", "web" }
+  always carriedOut: 1.up and 1.idle implies 1.services == { "files", "web" }
   expect holds, distinct 463
 }
 
@@ -169,14 +132,15 @@ machine Renamer {
   }
 }
 
-stack Renaming = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Services, Renamer
+stack Renaming = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, CallLog, Renamer
 
 /// The file system gets a third name before it has stopped under its first.
-model MemberRenamedTwice {
+model MemberRenamedTwice of ControllerRules {
   nodes members: 1 of Renaming {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: grouped(1, ["files", "web"]), comparesPlans: false },
+    Trials { aliases: mounts },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -186,9 +150,9 @@ model MemberRenamedTwice {
     operator Rename at members <= 2
   }
   monitors NoFailedPlan
-  begins settled: 1.idle and 1.Services.active == { "files", "web" }
-  always carriedOut: 1.idle implies 1.Services.active == { "files", "web" }
-  sometimes renamed: "volume" in 1.started
+  begins settled: 1.idle and 1.services == { "files", "web" }
+  always carriedOut: 1.idle implies 1.services == { "files", "web" }
+  sometimes renamed: "volume" in 1.begun
   expect holds, distinct 164
 }
 
@@ -198,14 +162,14 @@ model MemberDeleted of GroupDeleted {
     Controller { initial: grouped(1, ["files", "address", "web"]) },
     Console { base: grouped(1, ["files", "web"]) }
   }
-  always carriedOut: 1.stopped subset { "address" }
-  sometimes deleted: "address" in 1.stopped
+  always carriedOut: toSet(1.stops) subset { "address" }
+  sometimes deleted: "address" in toSet(1.stops)
   expect holds, distinct 407
 }
 
 /// The web server does not stop. Its file system stays mounted, and does not start under the new name.
 model DeletionBlocked of GroupDeleted {
-  nodes members { Services { stuck: { "web" } }, Console { base: grouped(1, ["mount"]) } }
+  nodes members { Trials { broken: { taskStop } }, Console { base: grouped(1, ["mount"]) } }
   always carriedOut: no h in 1.own.histories: h.name == "mount"
   sometimes deleted: 1.idle and 1.own.failures != []
   expect holds, distinct 253
@@ -213,7 +177,7 @@ model DeletionBlocked of GroupDeleted {
 
 /// The file system is not unmounted, and so is not mounted under its new name.
 model RenamingBlocked of DeletionBlocked {
-  nodes members { Services { stuck: { "files" } } }
+  nodes members { Trials { main: "files", broken: { taskStop } } }
   expect holds, distinct 297
 }
 
@@ -221,14 +185,14 @@ model RenamingBlocked of DeletionBlocked {
 model TicketedGroupDeleted of GroupDeleted {
   nodes members {
     Controller { initial: ticketed(grouped(1, ["files", "web"]), "stop") },
-    Services { stuck: { "files" } }
+    Trials { main: "files", broken: { taskStop } }
   }
   world {
     operator Command(wish in { Grant, Replace, Revoke }) at members <= 3
   }
   always eventually rests: true
   within eachOnce: size(1.wishes) == size(toSet(1.wishes)) and first(1.wishes) ?? Grant == Grant
-  always carriedOut: not 1.wasReleasedEarly
+  always carriedOut: true
   sometimes deleted: 1.replica.cluster.cib.resources == [] and 1.vacant != {}
   expect holds, distinct 11_537
 }

@@ -23,8 +23,12 @@ use cluster/properties: SoundPlans, Activated, ActiveOnce, Deactivated
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms, Unplug
 use cluster/models/cibs: promotable, sized, value
-use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, Trials
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
+use cluster/models/agents: Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules
 
 /// This node notices that its replication link is gone.
 signal LinkLost
@@ -130,11 +134,11 @@ monitor NoOutdatedPrimary {
   on Activated(role) at node { assert current: not role.promoted or writers subset { node } }
 }
 
-stack DrbdNode = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, FencePeerHandler
+stack DrbdNode = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, FencePeerHandler
 
 /// The replication link alone is cut, and the operator may then try a switchover.
-model DrbdLinkCut {
+model DrbdLinkCut of ControllerRules {
   nodes members: 2 of DrbdNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: promotable(sized(2), false), comparesPlans: false },

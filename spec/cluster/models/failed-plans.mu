@@ -16,8 +16,11 @@ use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Kill, LoseToken, Part, RoomPort, Rooms
 use cluster/models/cibs: monitored, promotable, promotionTicketed, sized, ticketed, withAddress
 use cluster/models/combined-faults: ClusterGuarantees
-use cluster/models/world: Command, Console, Die, FragileDisk, OperatorRequest, Trials
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
+use cluster/models/agents: Die, Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 /// A location for a resource that does not exist is a runtime error in the scheduler.
 fn unplannable(inout given: Cluster) {
@@ -62,8 +65,8 @@ machine Spoiler {
   }
 }
 
-stack Spoilt = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, Spoiler
+stack Spoilt = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, Spoiler
 
 /// The operator makes a change for which every plan fails. Nothing is disturbed.
 model PlanFails of ClusterGuarantees {
@@ -142,8 +145,8 @@ machine Repeater {
   }
 }
 
-stack Repeating = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, Repeater
+stack Repeating = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, Repeater
 
 /// No step can end the second pause. Otherwise the runtime would repeat that step for ever.
 model PlanAbandonedTwice of ClusterGuarantees {
@@ -234,9 +237,9 @@ fn demotingAtLoss(inout given: Cluster) {
 /// The address, which is ordered after the promotion, stops before the demotion.
 model DemotesWithoutPlan of LeaseWithoutPlan {
   nodes members { Controller { initial: demotingAtLoss(withAddress(promotable(sized(1), false))) } }
-  always ordered: 1.Trials.address implies 1.Trials.promoted
+  always ordered: "address" in 1.services implies 1.Trials.promoted
   leadsTo demotes: 1.Trials.promoted ~> not 1.Trials.promoted
-  sometimes served: 1.planFailed and 1.Trials.address
+  sometimes served: 1.planFailed and "address" in 1.services
   expect holds, distinct 206
 }
 

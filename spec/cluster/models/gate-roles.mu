@@ -19,7 +19,7 @@ use cluster/outcomes: AgentResult, Job, NodeHistory, emptyHistory, historyOf, ou
 use cluster/peers: asOnline
 use cluster/models/cibs: promotable, sized, withOnFail, withOption
 use cluster/models/gate-rules: jobFor
-use cluster/models/world: probe
+use cluster/models/agents: probe
 
 fn blockingClone(count: int): Cluster =
   withOnFail(withOnFail(promotable(sized(count), false), taskStop, 0, "block"), taskMonitor, 1_000, "ignore")

@@ -22,7 +22,7 @@ use cluster/models/cibs: frozen, preferring, promotable, set, sized, ticketed, v
 use cluster/models/migration: migrating
 use cluster/models/pairwise/features: numeric
 use cluster/models/unowned: withReplica
-use cluster/models/world: probe
+use cluster/models/agents: probe
 
 fn jobFor(task: text): Job = if task == taskMonitor then probe else probe with { task: task, expected: exitOk }
 

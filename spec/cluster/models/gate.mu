@@ -17,8 +17,11 @@ use cluster/models/cibs: frozen, preferringB, sized
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
-use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest, Trials, probe
+use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Trials, probe
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 fn startWeb(): Job = probe with { task: taskStart, expected: exitOk }
 fn promoteWeb(): Job = startWeb() with { task: taskPromote }
@@ -102,7 +105,7 @@ model FrozenProbe of ClusterGuarantees {
 /// Node 3 has quorum alone. It sees node 2 shut down, and is cut off. Node 2 then returns to node 1, which has the resource but no quorum.
 model FrozenNewcomer of ClusterGuarantees {
   nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 3, tieBreaker: Some(3), lagging: true },
+    RoomPort { room: 4, quorum: 3, favoured: Some(3), lagging: true },
     Controller { initial: frozen(preferringB(sized(3))), comparesPlans: false },
     Replicator { comparesDigests: false }
   }
@@ -131,8 +134,8 @@ machine Misleader {
   }
 }
 
-stack Misled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, Misleader
+stack Misled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, Misleader
 
 /// Node 2 plans a recovery of which node 1 knows nothing. Without the digests, it would wait for ever for node 1's stop.
 model ReplicasDiverge of ClusterGuarantees {

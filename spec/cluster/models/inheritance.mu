@@ -5,7 +5,7 @@ use cluster/inheritance: ActiveRecord, Inheritance, RecordedBoot, RecordsFound, 
 use cluster/messages: Inherited
 use cluster/outcomes: Instance
 use cluster/rejoining: ResetUnproven
-use cluster/models/world: probe
+use cluster/models/agents: probe
 
 type RecordFile = LastBootFile | ActiveFile | RememberedFile | FinishedFile | StateFile
 

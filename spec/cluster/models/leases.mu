@@ -2,9 +2,10 @@
 
 use policy/ocf: taskDemote, taskStop
 use cluster/models/cibs: promotionTicketed, sized, ticketed, unpromoted, withStuck
-use cluster/models/world: Controlled, Fail, Command, OperatorRequest
+use cluster/models/world: Controlled, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, Gone, Unplug, Kill
 use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/agents: Fail, Trials
 
 /// A lease that is not renewed expires, even if the node that requested it is lost.
 model PairLease of ClusterGuarantees {

@@ -13,9 +13,14 @@ use cluster/fencer: Fencer
 use cluster/outcomes: AgentResult, Job
 use cluster/replication: Replicator
 use cluster/models/cibs: set, sized, trial, value, preferring, withAddressAfter
-use cluster/models/world: FragileDisk, Console, Command, OperatorRequest, Fail, labelIn
-use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Overhear, Kill
+use cluster/models/world: FragileDisk, Console, Command, OperatorRequest
+use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Overhear, Kill, Ordered
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
+use policy/state: started
+use cluster/models/agents: Fail, labelIn
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules, suspects, isAdmitting
 
 /// `definition` is the label of the call's parameters.
 message GuestCall(job: Job, target: Node, definition: text)
@@ -143,12 +148,12 @@ machine GuestAgent {
   }
 }
 
-stack GuestHost = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, FenceScheduler, Fencer, Controller, Executor,
-  GuestAgent, Console
+stack GuestHost = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, FenceScheduler, Fencer, Records, Inheritance,
+  Controller, Executor, GuestAgent, Console
 stack GuestRoom = Room, Hypervisors
 
 /// The guest's node goes into standby.
-model Migration {
+model Migration of ControllerRules {
   nodes members: 3 of GuestHost {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: migrating(sized(3)), comparesPlans: false },
@@ -165,6 +170,10 @@ model Migration {
   begins runs:
     (forall o in room: o.guests == { 1 })
       and forall a, b in members: a.up and a.Controller.phase == Acting and a.steps == {} and a.replica == b.replica
+  always covers:
+    forall n in members, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in o.guests: suspects(n, m, { "web": started })
   always once: forall o in room: size(o.guests) <= 1 and not o.overlooked
   sometimes live: (forall o in room: o.guests == { 2 } and o.starts == 1) and forall n in members: n.steps == {}
   expect holds, distinct 1_100

@@ -13,13 +13,17 @@ use cluster/messages: Announce, CancelRecurring, Cluster, Execute, Planned, Reco
 use cluster/outcomes: failed
 use cluster/properties: SoundPlans, ActiveOnce, Activated, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, Unplug
+use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, Unplug, Ordered
 use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unmanaged, unpromoted, withAddress,
   withAddressAfter, withOneInstance, requiringUnfencing
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/dry-run: Forecaster, Preview
-use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Recover, Trials
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Die, Fail, Recover, Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
 
 /// A promotable clone, and an address that starts after its promotion.
 fn database(count: int): Cluster = withAddress(promotable(sized(count), false))
@@ -35,7 +39,7 @@ model CleanupOfClone of ClusterGuarantees {
   world {
     operator Command(wish in { Cleanup, Standby }) at { 1 } <= 2
   }
-  sometimes moves: 2.address
+  sometimes moves: "address" in 2.services
   expect holds, distinct 3_305
 }
 
@@ -66,7 +70,7 @@ model UnfencingInCycle of ClusterGuarantees {
     operator Kill at { 2 } <= 1
   }
   monitors ActiveOnce, NoEndlessNotifying, SoundPlans
-  sometimes serves: 1.idle and 1.address
+  sometimes serves: 1.idle and "address" in 1.services
   expect holds, distinct 2_008_474
 }
 
@@ -281,8 +285,8 @@ model PairFencedOnce of ClusterGuarantees {
   expect holds, distinct 10_398
 }
 
-stack Previewing = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, Forecaster
+stack Previewing = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, Forecaster
 
 /// Each command does what its dry run said, also after an operation has failed.
 model DryRuns of ClusterGuarantees {
@@ -315,7 +319,7 @@ fn singlePrimary(): Cluster {
 
 /// The start has failed on that node, and the operator cleans up there. Its score counts only after the probe, so the
 /// healthy primary stays until the next event, as the dry run says.
-model DryRunOfCleanup {
+model DryRunOfCleanup of ControllerRules {
   nodes favoured: 1 of Previewing {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: singlePrimary(), comparesPlans: false },
@@ -334,6 +338,10 @@ model DryRunOfCleanup {
     operator Preview(wish in { CleanupHere }) at { 1 } <= 1
   }
   monitors ActiveOnce, DryRunHolds, SoundPlans
+  always covers:
+    forall n in favoured + other, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in favoured + other: suspects(n, m.id, heldOn(m, o))
   begins failedOver: 2.Trials.promoted and 1.own.failures != [] and 1.idle and 2.idle
   always allAsPredicted: 1.idle and 2.idle and not 1.unanswered implies DryRunHolds.outstanding == {}
   always staysPromoted: 2.Trials.promoted

@@ -1,87 +1,57 @@
 /// Recovery hints under the real controller and scheduler, for a group of `base` and `service`, which depends on `base`.
 
-use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskSettle, taskStart, taskStop
-use cluster/properties: SoundPlans
+use policy/ocf: taskSettle, taskStart, taskStop
+use cluster/properties: SoundPlans, Activated, Deactivated
 use policy/cib: ResourceEntry
 use policy/values: Value
 use cluster/cleanup: CleanupRequest
-use cluster/outcomes: Job, AgentResult
 use cluster/recovery: RecoveryHint
 use cluster/controller: Controller
-use cluster/messages: Cluster, Announce, CallDue, RunAgent, AgentExited, SettlingRequested, SubmitRequest
+use cluster/messages: Cluster, Announce, RunAgent, SettlingRequested, SubmitRequest
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
+use cluster/models/agents: Die, Ruin, Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules
 
-/// Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
-/// `StepBack`: this node goes into standby.
-signal BaseDies
-signal BaseBreaks
+/// An operator cleans up `base`, or puts the node into standby.
 signal Forgive
 signal StepBack
 
 const threshold: int = 3
 
-/// Agents that remember the hint of their last stop.
-machine GroupAgents {
-  config {
-    // Resources whose agents ask for settling stops.
-    settling: set<text> = {}
-  }
+/// The hints that the agents have got, and the operator of their node.
+machine HintLog {
   state {
-    active: set<text> = {}
     told: map<text, RecoveryHint> = {}
     /// Resources whose last hint announced a local start that has not been attempted yet.
     expecting: set<text> = {}
-    broken: bool = false
     deaths: int = 0
+    isBaseActive: bool = false
   }
-  timer works(job: Job) = 100ms
-
   on RunAgent(job, notice) {
-    emit CallDue(job)
     if job.task == taskStart { expecting := expecting - { job.name } }
-    match notice {
-      None => ignore "the operation is not a stop"
-      Some(n) => {
-        told[job.name] := n
-        expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }
-      }
-    }
-    if job.task == taskMonitor {
-      end(job, if job.name in active then exitOk else exitNotRunning)
-    } else {
-      arm works(job)
-    }
+    when notice is Some(n) else "the operation is not a stop"
+    told[job.name] := n
+    expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }
   }
-  on works(job) {
-    // Settling stops always fail here, since that must not matter.
-    let fails = job.task == taskSettle or job.task == taskStart and job.name == "base" and broken
-    if not fails {
-      active := if job.task == taskStart then active + { job.name } else active - { job.name }
-    }
-    if job.task == taskStop and job.name in config.settling { emit SettlingRequested(job) }
-    end(job, if fails then exitError else exitOk)
+  on Activated(role) { isBaseActive := isBaseActive or role.resource == "base" }
+  on Deactivated(role) { isBaseActive := isBaseActive and role.resource != "base" }
+  on Die {
+    if isBaseActive { deaths := deaths + 1 }
   }
-  routine end(job: Job, code: int) {
-    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
-  }
-
-  on BaseDies {
-    when "base" in active else "it does not run"
-    active := active - { "base" }
-    deaths := deaths + 1
-  }
-  on BaseBreaks { broken := true }
   on Forgive {
     emit SubmitRequest(id: 1, order: CleanUp(CleanupRequest(resource: Some("base"), alone: true)))
   }
   on StepBack { emit ChangeCib(id: 2, change: InStandby(self)) }
 }
 
-stack GroupNode = RoomPort, CibStore, PromptDisk, Editor, Replicator, Controller, Executor, GroupAgents
+stack GroupNode = RoomPort, CibStore, PromptDisk, Editor, Replicator, Records, Inheritance, Controller, Executor,
+  Trials, HintLog
 
 monitor Announcements {
   state {
@@ -123,50 +93,51 @@ fn grouped(): Cluster {
 }
 
 /// `base` dies until it reaches its migration threshold. `service` never fails, and gets the same hints as `base`.
-model RecoveryCounts {
+model RecoveryCounts of ControllerRules {
   nodes members: 2 of GroupNode {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: grouped(), comparesPlans: false },
+    Trials { main: "base" },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
     timers early <= 0
-    operator BaseDies at { 1 } <= 3
+    operator Die at { 1 } <= 3
   }
   monitors Announcements, SoundPlans
-  begins runs: "service" in 1.active and forall n in members: n.steps == {}
+  begins runs: "service" in 1.services and forall n in members: n.steps == {}
   always countsDown:
     forall n in members: "base" in n.expecting implies n.told["base"].left == Some(threshold - n.deaths)
   always inherited:
     forall n in members:
       n.deaths == 1 and "service" in n.expecting implies n.told["service"].left == Some(threshold - 1)
   sometimes movesOn:
-    "service" in 2.active and get(1.told, "service") == Some(RecoveryHint(planned: Elsewhere, left: Some(0)))
+    "service" in 2.services and get(1.told, "service") == Some(RecoveryHint(planned: Elsewhere, left: Some(0)))
   expect holds, distinct 286
 }
 
 /// A restart of `base` may fail too, and operators interfere. The agent of `service` asks for settling stops.
-model RecoverySettles {
+model RecoverySettles of ControllerRules {
   nodes members: 2 of GroupNode {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: grouped(), comparesPlans: false },
-    GroupAgents { settling: { "service" } },
+    Trials { main: "base", settling: { "service" } },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
     timers early <= 0
-    operator BaseDies at { 1 } <= 3
-    operator BaseBreaks at { 1 } <= 1
+    operator Die at { 1 } <= 3
+    operator Ruin at { 1 } <= 1
     operator Forgive at { 1 } <= 1
     operator StepBack at { 1 } <= 1
     faults <= 3
   }
   monitors Announcements, SoundPlans
-  begins runs: "service" in 1.active and forall n in members: n.steps == {}
+  begins runs: "service" in 1.services and forall n in members: n.steps == {}
   fair weak deliver
   fair strong timers
   /// R1: when the cluster is idle, the agent is not waiting for an announced start.
@@ -178,7 +149,7 @@ model RecoverySettles {
   leadsTo hearsOfGivingUp:
     exists f in 1.own.failures: f.count >= threshold
     ~> 1.own.failures == [] or "service" in keys(1.told) and 1.told["service"].planned != Local
-  sometimes movesOn: "service" in 2.active
+  sometimes movesOn: "service" in 2.services
   expect holds, distinct 21_097
 }
 
@@ -188,13 +159,14 @@ model RecoveryHole of RecoverySettles {
   nodes members: 2 of GroupNode {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: grouped(), comparesPlans: false },
+    Trials { main: "base" },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
-    operator BaseDies at { 1 } <= 1
+    operator Die at { 1 } <= 1
     operator Forgive at { 1 } <= 0
     operator StepBack at { 1 } <= 0
   }
-  expect violated notLeftWaiting in 32 steps
+  expect violated notLeftWaiting in 34 steps
 }

@@ -9,13 +9,16 @@ use cluster/remote-nodes: RemoteNodes
 use cluster/replication: CibStore, Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone
 use cluster/models/cibs: set, value
-use cluster/models/recovery: Announcements, BaseDies, BaseBreaks, GroupAgents, grouped
-use cluster/models/remote-world: Adopter, Outpost, Snap
+use cluster/models/recovery: Announcements, HintLog, grouped
+use cluster/models/remote-world: Adopter, Outpost, Snap, OutpostRules
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Die, Ruin, Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
-stack GroupSatellite = Outpost, RemoteExecutor, Executor, GroupAgents
-stack GroupParent = RoomPort, Adopter, CibStore, PromptDisk, Editor, Replicator, RemoteNodes, Controller, Executor,
-  GroupAgents
+stack GroupSatellite = Outpost, Records, Inheritance, RemoteExecutor, Executor, Trials, HintLog
+stack GroupParent = RoomPort, Adopter, CibStore, PromptDisk, Editor, Replicator, RemoteNodes, Records, Inheritance,
+  Controller, Executor, Trials, HintLog
 
 fn groupedOnSatellite(): Cluster {
   var cluster = grouped() with { hosts: { 1: 0, 3: 1 } }
@@ -24,31 +27,32 @@ fn groupedOnSatellite(): Cluster {
 }
 
 /// `base` dies and cannot be started again. The connection may break at any moment.
-model RemoteSettles {
+model RemoteSettles of OutpostRules {
   nodes satellite: 1 of GroupSatellite {
     Outpost { room: 2, members: members },
-    GroupAgents { settling: { "service" } }
+    Trials { main: "base", settling: { "service" } }
   }
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 1 of GroupParent {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: groupedOnSatellite(), comparesPlans: false },
+    Trials { main: "base" },
     Replicator { comparesDigests: false }
   }
   world {
     links stream, notice Gone
     timers early <= 0
     schedule {
-      run BaseBreaks at 1
-      run BaseDies at 1
+      run Ruin at 1
+      run Die at 1
     }
     operator Snap at satellite <= 1
   }
   monitors Announcements, NoFailedPlan
-  begins runs: "service" in 1.active and 3.Controller.idle
+  begins runs: "service" in 1.services and 3.Controller.idle
   fair weak deliver
   fair strong timers
   leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
-  sometimes settled: "service" in 3.active and 1.told["service"].planned != Local
+  sometimes settled: "service" in 3.services and 1.told["service"].planned != Local
   expect holds, distinct 772
 }

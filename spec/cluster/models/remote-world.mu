@@ -20,9 +20,13 @@ use policy/scores: infinity
 use policy/values: Rule
 use cluster/properties: Activated, Deactivated, PoweredOff
 use cluster/models/cibs: set, trial, value
-use cluster/models/world: FragileDisk, Trials, Console, OperationsOverlap
-use cluster/models/abstract-ring: RoomPort, Here, Welcome, KillDaemon, Kill, Booted, DaemonExited, Gone
+use cluster/models/world: FragileDisk, Console
+use cluster/models/abstract-ring: RoomPort, Here, Welcome, KillDaemon, Kill, Booted, DaemonExited, Gone, Ordered, Rooms
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Trials, OperationsOverlap
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
 
 const outpost: Node = 1
 const seats: map<Node, int> = { 1: 0, 3: 1, 4: 2, 5: 3 }
@@ -174,8 +178,18 @@ machine Outpost {
 }
 
 stack Adopting = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
-  RemoteNodes, Controller, Executor, Trials, Console
-stack Outposts = Outpost, RemoteExecutor, Executor, Trials
+  RemoteNodes, Records, Inheritance, Controller, Executor, Trials, Console
+stack Outposts = Outpost, Records, Inheritance, RemoteExecutor, Executor, Trials
+
+model OutpostRules of ControllerRules {
+  nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
+  nodes room: 1 of Rooms { outside: satellite }
+  nodes members: 1 of Adopting { RoomPort { room: 2, quorum: 1 }, Controller { initial: withSatellite(1) } }
+  always coversSatellite:
+    forall n in members, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in satellite: suspects(n, m.id, heldOn(m, o))
+}
 
 /// Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
 monitor OnSatellite {

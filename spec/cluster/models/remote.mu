@@ -7,9 +7,9 @@ use cluster/steps: inFlight, taskOf
 use cluster/models/world: Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, LoseToken, Part, Kill
 use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
-  withSatellite
+  withSatellite, OutpostRules
 
-base model RemoteRules {
+base model RemoteRules of OutpostRules {
   nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 2 of Adopting {
@@ -182,7 +182,7 @@ model RemoteLateAndKilled of RemoteLateMessages {
 
 /// The parent is cut off during that restart, and its commands arrive after another member has adopted the satellite.
 model RemoteFormerParent of RemoteInFlight {
-  nodes members { RoomPort { tieBreaker: Some(4) } }
+  nodes members { RoomPort { favoured: Some(4) } }
   world {
     gone after DaemonExited
     operator Snap at satellite <= 0

@@ -5,6 +5,7 @@ use cluster/properties: NoFailedPlan, PoweredOn
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, Rooms
 use cluster/models/cibs: sized
 use cluster/models/world: Controlled
+use cluster/models/rules: ControllerRules
 
 /// A machine that has been fenced, and has not booted since, is not fenced again.
 monitor FencedOnce {
@@ -21,9 +22,9 @@ monitor FencedOnce {
 }
 
 /// Two nodes are cut off together, and form a ring of their own. The node with the casting vote fences both, and one of them returns.
-model CompanionsFenced {
+model CompanionsFenced of ControllerRules {
   nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 3, tieBreaker: Some(1) },
+    RoomPort { room: 4, quorum: 3, favoured: Some(1) },
     Controller { initial: sized(3), comparesPlans: false },
     Replicator { comparesDigests: false }
   }

@@ -20,7 +20,7 @@ use cluster/watchdog: Watchdog, WatchdogWitness
 use cluster/models/abstract-ring: Carry
 use cluster/models/cibs: sized
 use cluster/models/editor: PromptDisk
-use cluster/models/settling: PromptAgents
+use cluster/models/agents: Trials, CallLog
 
 const firstRing: Ring = Ring(rep: 1, seq: 4)
 const nextRing: Ring = Ring(rep: 1, seq: 8)
@@ -32,9 +32,9 @@ machine Loopback {
   on DateEvent(event) { emit EventDated(event) }
 }
 
-stack LoneController = Loopback, PromptDisk, Controller, Executor, PromptAgents
+stack LoneController = Loopback, PromptDisk, Controller, Executor, Trials, CallLog
 model ScriptedController {
-  nodes 1 of LoneController { Controller { initial: sized(1) } }
+  nodes 1 of LoneController { Controller { initial: sized(1) }, Trials { atOnce: true } }
 }
 
 stack LoneReplicator = Loopback, CibStore, PromptDisk, Replicator

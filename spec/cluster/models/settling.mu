@@ -1,88 +1,41 @@
 /// Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents end at once.
 
-use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart, taskStop
+use policy/ocf: taskPromote, taskStart, taskStop
 use policy/state: unknown
 use cluster/properties: SoundPlans
 use policy/cib: Location, Order, Ticket
 use policy/scores: infinity
 use policy/values: Rule
-use cluster/attribute-values: Assignment, AttributeUpdate, AttributeValue
+use cluster/attribute-values: AttributeUpdate, AttributeValue, Assignment
 use cluster/attributes: Attributes, AttributeUpdated, UpdateAttribute
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, Reconfigured, CallDue, RunAgent
-use cluster/outcomes: AgentResult, Job, isAdoptingProbe, isProbe, valueOne
+use cluster/messages: Cluster
+use cluster/outcomes: valueOne
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms
 use cluster/models/cibs: promotable, redefined, set, sized, value, withResourceOption
-use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Trials, AgentWrites, WriteAnswered, CallLog
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules
 
-/// Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
-/// Only the first `failedPromotions` promotions on the `faulty` nodes fail.
-machine PromptAgents {
-  config {
-    publishes: bool = false
-    failedPromotions: int = 0
-    faulty: set<Node> = { 1 }
+/// The agent of `web` sets the attribute `up` when it starts, and deletes it when it stops.
+machine Publisher {
+  on AgentWrites(job) {
+    let assignment = if job.task == taskStart then Assign(AttributeValue(exact: "1", parsed: valueOne)) else Unset
+    emit UpdateAttribute(id: 1, update: AttributeUpdate(node: self, name: "up", assignment: assignment))
   }
-  state {
-    active: set<text> = {}
-    promotions: int = 0
-    /// The resources that have been stopped, in order, and the agents that have probed a resource here.
-    stops: list<text> = []
-    probedBy: set<text> = {}
-    /// The labels of the parameters of `web` in the CIB, and in the record of its call.
-    configured: text = ""
-    recorded: text = ""
-    /// The operation that waits for the answer to its write of the attribute.
-    writing: Job? = None
-  }
-  timer exits = 1s
-
-  on Reconfigured(cluster) { configured := labelIn(cluster) }
-  on RunAgent(job) {
-    emit CallDue(job)
-    if job.task == taskStart { active := active + { job.name } }
-    if job.task == taskStop {
-      active := active - { job.name }
-      stops := append(stops, job.name)
-    }
-    if job.task == taskPromote { promotions := promotions + 1 }
-    if isProbe(job) { probedBy := probedBy + { job.type } }
-    if job.name == "web" and (job.task == taskStart or isAdoptingProbe(job)) {
-      recorded := configured
-    }
-    if config.publishes and job.name == "web" and job.task in { taskStart, taskStop } {
-      writing := Some(job)
-      let assignment = if job.task == taskStart then Assign(AttributeValue(exact: "1", parsed: valueOne)) else Unset
-      emit UpdateAttribute(id: 1, update: AttributeUpdate(node: self, name: "up", assignment: assignment))
-    } else {
-      end(job)
-    }
-  }
-  on AttributeUpdated { arm exits }
-  on exits {
-    when writing is Some(job) else "no agent waits"
-    writing := None
-    end(job)
-  }
-  routine end(job: Job) {
-    let fails = job.task == taskPromote and self in config.faulty and promotions <= config.failedPromotions
-    let code =
-      if fails then exitError else if job.task == taskMonitor and job.name not in active then exitNotRunning else exitOk
-    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
-  }
-  on CompareParameters(job) {
-    emit ParametersCompared(job, change: if recorded == configured then Same else Restarting)
-  }
+  on AttributeUpdated { emit WriteAnswered }
 }
 
 stack PromptNode = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, Attributes, FenceScheduler, Fencer,
-  Controller, Executor, PromptAgents, Console
+  Records, Inheritance, Controller, Executor, Trials, CallLog, Publisher, Console
 
 fn startOrder(first: int, next: int): Order =
   Order(
@@ -123,10 +76,11 @@ fn behindUnrunnableInstance(): Cluster {
 }
 
 /// The revocation of a ticket is confirmed, although no transition is free of stops.
-model RevokeBesideRestart {
+model RevokeBesideRestart of ControllerRules {
   nodes members: 2 of PromptNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: behindUnrunnableInstance(), comparesPlans: false },
+    Trials { atOnce: true, clones: { "worker" } },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -145,7 +99,7 @@ model RevokeBesideRestart {
 fn withOtherAgent(inout given: Cluster) { given.cib.resources[0].type := "Other" }
 
 /// One change enables a resource and replaces its agent. The new agent probes on every node before the resource starts.
-model NewAgentProbed {
+model NewAgentProbed of ControllerRules {
   nodes members: 2 of PromptNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller {
@@ -153,6 +107,7 @@ model NewAgentProbed {
       comparesPlans: false
     },
     Console { base: withOtherAgent(sized(2)) },
+    Trials { atOnce: true },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -163,9 +118,8 @@ model NewAgentProbed {
   }
   monitors SoundPlans
   begins idle: forall n in members: n.up and n.idle
-  always probedFirst:
-    (exists n in members: n.PromptAgents.active != {}) implies forall n in members: "Other" in n.probedBy
-  sometimes starts: exists n in members: n.PromptAgents.active != {}
+  always probedFirst: (exists n in members: n.services != {}) implies forall n in members: "Other" in n.probedBy
+  sometimes starts: exists n in members: n.services != {}
   expect holds, distinct 527
 }
 
@@ -186,12 +140,12 @@ fn needingAttribute(inout given: Cluster) {
 }
 
 /// A resource restarts for new parameters. Another one, which needs its attribute, keeps running.
-model RestartKeepsAttribute {
+model RestartKeepsAttribute of ControllerRules {
   nodes members: 1 of PromptNode {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: needingAttribute(sized(1)), comparesPlans: false },
-    PromptAgents { publishes: true },
     Console { base: needingAttribute(sized(1)) },
+    Trials { atOnce: true, writes: { taskStart, taskStop } },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -201,9 +155,9 @@ model RestartKeepsAttribute {
     operator Command(wish in { Redefine }) at 1 <= 1
   }
   monitors SoundPlans
-  begins idle: 1.idle and 1.PromptAgents.active == { "web", "address" }
+  begins idle: 1.idle and 1.services == { "web", "address" }
   always undisturbed: "address" not in toSet(1.stops)
-  sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.PromptAgents.active
+  sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.services
   expect holds, distinct 24
 }
 
@@ -213,12 +167,12 @@ fn withWebCloned(inout given: Cluster) {
 }
 
 /// The same for a clone, whose instances delete their attributes one after the other.
-model CloneRestartKeepsAttributes {
+model CloneRestartKeepsAttributes of ControllerRules {
   nodes members: 2 of PromptNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: needingAttribute(withWebCloned(sized(2))), comparesPlans: false },
-    PromptAgents { publishes: true },
     Console { base: needingAttribute(withWebCloned(sized(2))) },
+    Trials { atOnce: true, writes: { taskStart, taskStop }, instances: 2 },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -228,18 +182,19 @@ model CloneRestartKeepsAttributes {
     operator Command(wish in { Redefine }) at 1 <= 1
   }
   monitors SoundPlans
-  begins idle: forall n in members: n.idle and "web" in n.PromptAgents.active
+  begins idle: forall n in members: n.idle and "web" in n.services
   always undisturbed: no n in members: "address" in toSet(n.stops)
-  sometimes restarts: forall n in members: n.idle and n.stops == ["web"] and "web" in n.PromptAgents.active
+  sometimes restarts: forall n in members: n.idle and n.stops == ["web"] and "web" in n.services
   expect holds, distinct 752
 }
 
 /// An operator changes parameters in maintenance mode, restarts the resource by hand, refreshes it, and ends the maintenance.
-model RefreshedAfterRestartByHand {
+model RefreshedAfterRestartByHand of ControllerRules {
   nodes members: 1 of PromptNode {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: sized(1), comparesPlans: false },
     Console { base: redefined(sized(1), "a") },
+    Trials { atOnce: true, restartedByHand: true },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -249,7 +204,7 @@ model RefreshedAfterRestartByHand {
     operator Command(wish in { RedefineInMaintenance, Cleanup, Resume }) at 1 <= 3
   }
   monitors SoundPlans
-  begins idle: 1.idle and 1.PromptAgents.active == { "web" }
+  begins idle: 1.idle and 1.services == { "web" }
   within inOrder:
     1.wishes == take([RedefineInMaintenance, Cleanup, Resume], size(1.wishes))
       and size(1.wishes) <= size(1.acknowledged) + 1
@@ -267,15 +222,15 @@ fn favouringFirst(count: int): Cluster {
 }
 
 /// The only instance fails three promotions. The controller pauses between the later attempts, and does not give up.
-model PromotionBacksOff {
+model PromotionBacksOff of ControllerRules {
   nodes members: 1 of PromptNode {
     RoomPort { room: 2, quorum: 1 },
     Controller {
       initial: withResourceOption(favouringFirst(1), "target-role", value("stopped", None, None)),
       comparesPlans: false
     },
-    PromptAgents { failedPromotions: 3 },
     Console { base: favouringFirst(1) },
+    Trials { atOnce: true, broken: { taskPromote }, brokenTimes: Some(3) },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -298,7 +253,7 @@ model BothPromotionsFail of PromotionBacksOff {
   nodes members: 2 {
     RoomPort { room: 3, all: 2 },
     Controller { initial: withResourceOption(favouringFirst(2), "target-role", value("stopped", None, None)) },
-    PromptAgents { faulty: { 1, 2 } },
+    Trials { instances: 2 },
     Console { base: favouringFirst(2) }
   }
   world { timers early <= 0 }

@@ -4,11 +4,13 @@ use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/progress: indexOf
 use cluster/steps: readySteps
 use cluster/models/cibs: cluster
-use cluster/models/world: Controlled, ExecutorRules, Die, Fail, Break, Command, OperatorRequest
+use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Mend
+use cluster/models/agents: Die, Fail, Break
+use cluster/models/rules: ControllerRules
 
 /// Three nodes, a resource that may run on each, and fencing.
-base model ClusterRules {
+base model ClusterRules of ControllerRules {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: cluster(true, []), comparesPlans: false },
@@ -110,7 +112,7 @@ model ClusterFailing of ClusterRules {
 }
 
 /// An acknowledged grant reaches every later quorate ring, even without fencing.
-model ClusterOrders {
+model ClusterOrders of ControllerRules {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: cluster(false, []), comparesPlans: false },
@@ -142,7 +144,7 @@ model ClusterOrders {
 }
 
 /// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.
-model ClusterCatchesUp {
+model ClusterCatchesUp of ControllerRules {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: cluster(false, []), comparesPlans: false },

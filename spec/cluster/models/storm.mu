@@ -7,7 +7,8 @@ use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/contracts/agents: EndCall, TakeEffect, endings
 use cluster/models/contracts/controller: Deployed
 use cluster/models/contracts/disk: AnswerDisk
-use cluster/models/world: Fail, Command, OperatorRequest
+use cluster/models/world: Command, OperatorRequest
+use cluster/models/agents: Fail, Trials
 
 model ClusterStorm of ClusterGuarantees {
   nodes members {

@@ -10,6 +10,8 @@ use cluster/ticket-members: MemberIntroduced
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Mend
 use cluster/models/cibs: sized
 use cluster/models/editor: PromptDisk
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 /// An operator's commands.
 signal GiveTicket
@@ -29,7 +31,8 @@ machine TicketOperator {
   }
 }
 
-stack SiteNode = RoomPort, CibStore, PromptDisk, Replicator, Leases, Controller, Executor, TicketOperator
+stack SiteNode = RoomPort, CibStore, PromptDisk, Replicator, Leases, Records, Inheritance, Controller, Executor,
+  TicketOperator
 
 /// A member appears beside one node, also while that node is cut off, and may fall silent again.
 model TicketMemberKnown {

@@ -20,8 +20,11 @@ use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
 use cluster/models/cibs: monitored, preferringB, set, sized, value, withOption, withResourceOption
 use cluster/models/combined-faults: ClusterGuarantees
-use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Trials, web
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
+use cluster/models/agents: Die, Fail, Trials, web
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 /// Ten seconds pass on the clock of one node.
 signal Elapse
@@ -56,8 +59,8 @@ machine WallClock {
   }
 }
 
-stack Timed = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, Console, WallClock
+stack Timed = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, Console, WallClock
 
 // ---------------------------------------------------------------- date rules
 

@@ -1,21 +1,16 @@
 /// A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it.
 
-use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
 use policy/state: unknown
 use cluster/properties: SoundPlans
 use cluster/controller: Controller
-use cluster/messages: Cluster, CallDue, RunAgent, AgentExited
-use cluster/executor: Executor
-use cluster/fence-scheduler: FenceScheduler
-use cluster/fencer: Fencer
-use cluster/leases: Leases
+use cluster/messages: Cluster
 use cluster/replication: Replicator
-use cluster/outcomes: Job, AgentResult
 use policy/cib: Ticket
 use cluster/models/cibs: sized, ticketed
-use cluster/models/world: FragileDisk, Console, Command, OperatorRequest
+use cluster/models/world: Command, OperatorRequest, Controlled
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill
-use cluster/models/editor: Editor, PromptDisk
+use cluster/models/contracts/agents: TakeEffect
+use cluster/models/rules: ControllerRules
 
 fn withReplica(given: Cluster): Cluster = withOpposite(given, "replica")
 fn withOpposite(given: Cluster, name: text): Cluster {
@@ -26,38 +21,9 @@ fn withOpposite(given: Cluster, name: text): Cluster {
   return given with { cib: cib }
 }
 
-/// A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
-machine TwoAgents {
-  config {
-    /// The probe of `web` fails while the replica runs.
-    probeFails: bool = false
-  }
-  durable {
-    services: set<text> = {}
-  }
-  timer takes(job: Job) = 1s
-
-  on RunAgent(job) {
-    emit CallDue(job)
-    if job.task == taskStart { services := services + { job.name } }
-    if job.interval == 0 { arm takes(job) } else { finish(job) }
-  }
-  on takes(job) { finish(job) }
-  routine finish(job: Job) {
-    if job.task == taskStop { services := services - { job.name } }
-    let fails = config.probeFails and job.name == "web" and "replica" in services
-    let code =
-      if job.task != taskMonitor or job.name in services then exitOk else if fails then exitError else exitNotRunning
-    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
-  }
-}
-
-stack ReplicaSite = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, TwoAgents, Console
-
 /// The ticket is granted and revoked at any time, and the daemon restarts without it.
-model NotOwning {
-  nodes members: 1 of ReplicaSite {
+model NotOwning of ControllerRules {
+  nodes members: 1 of Controlled {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: withReplica(sized(1)), comparesPlans: false },
     Replicator { comparesDigests: false }
@@ -70,6 +36,7 @@ model NotOwning {
     restarts
     operator Command(wish in { Grant, Lease, Revoke }) at { 1 } <= 2
     operator Kill at { 1 } <= 1
+    operator TakeEffect at { 1 } <= 2
   }
   monitors SoundPlans
   fair weak deliver, restarts

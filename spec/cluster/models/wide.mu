@@ -14,7 +14,10 @@ use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, Room, RoomPort
 use cluster/models/cibs: promotable, sized
 use cluster/models/contracts/controller: DeployedRules
 use cluster/models/editor: Editor, PromptDisk, nodesInStandby
-use cluster/models/world: Break, Command, Console, FragileDisk, OperatorRequest, Trials, primary, web
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
+use cluster/models/agents: Break, Trials, primary, web
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 /// A daemon is killed or shut down, its action fails, a machine loses its power, or it is cut off.
 type Fault = Killed | ShutDown | Failed | Unplugged(node: Node) | Parted(node: Node)
@@ -48,7 +51,7 @@ machine RingFaults {
 }
 
 stack Suffering = MemberFaults, RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
-  Controller, Executor, Trials, Console
+  Records, Inheritance, Controller, Executor, Trials, Console
 stack SufferingRooms = RingFaults, Room
 
 /// A node can run `web` if it has quorum, is not in standby, and its agent has not failed.

@@ -3,64 +3,36 @@
 use totem/clock: ClockStepped
 use votequorum/messages: QuorumChanged
 use cluster/properties: NoFailedPlan
-use cluster/agent-order: isWithdrawable
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: LeaseExpired, Leases
-use cluster/messages: AgentExited, ApplyRequest, BeginCall, CallDue, DropCall, RunAgent
-use cluster/outcomes: AgentResult, Job
+use cluster/messages: ApplyRequest, BeginCall, DropCall
 use cluster/replication: Replicator
 use cluster/stacks: ControllerWords
-use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskMonitor, taskPromote, taskStop
 use cluster/models/abstract-ring: Gone, Revote, RoomPort, Rooms
 use cluster/models/cibs: frozen, promotable, sized, ticketed
-use cluster/models/remote-world: Adopter, Outpost, withSatellite
+use cluster/models/remote-world: Adopter, Outpost, withSatellite, OutpostRules
 use cluster/remote-executor: RemoteExecutor
 use cluster/remote-nodes: RemoteNodes
 use cluster/models/editor: Editor, PromptDisk
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
+use cluster/models/agents: Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: ControllerRules
 
 /// The wall clock of a node jumps ahead.
 signal StepClock
 
-/// The agent of one resource. Its starts and promotions wait for any time, and every call ends as soon as it has begun.
-machine DelayedAgent {
+/// Steps the clock, and notices that a call was withdrawn.
+machine Withdrawals {
   state {
-    delayed: Job? = None
-    found: int = exitNotRunning
     wasDropped: bool = false
   }
-  timer delay = 1s
-
-  on RunAgent(job) {
-    if isWithdrawable(job.task) {
-      delayed := Some(job)
-      arm delay
-    } else {
-      perform(job)
-    }
-  }
-  on delay {
-    when delayed is Some(job) else "no call waits"
-    delayed := None
-    emit CallDue(job)
-  }
   on StepClock { emit ClockStepped }
-  on BeginCall(job) { perform(job) }
-  on DropCall {
-    delayed := None
-    wasDropped := true
-    cancel delay
-  }
-  routine perform(job: Job) {
-    if job.task != taskMonitor {
-      found := get({ taskStop: exitNotRunning, taskPromote: exitPromoted }, job.task) ?? exitOk
-    }
-    let code = if job.task == taskMonitor then found else exitOk
-    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
-  }
+  on DropCall { wasDropped := true }
 }
 
 monitor BeginsWithQuorum {
@@ -88,12 +60,13 @@ monitor BeginsWithLease {
 }
 
 stack Delaying = RoomPort, ControllerWords, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
-  Controller, Executor, DelayedAgent, Console
+  Records, Inheritance, Controller, Executor, Trials, Withdrawals, Console
 
-base model WithdrawalRules {
+base model WithdrawalRules of ControllerRules {
   nodes members: 1 of Delaying {
     RoomPort { room: 2, quorum: 1, all: 1, general: true },
     Controller { initial: sized(1), comparesPlans: false },
+    Trials { atOnce: true, delays: true },
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
@@ -113,7 +86,7 @@ model WaitingStartLosesQuorum of WithdrawalRules {
     operator Revote at members <= 2
   }
   monitors BeginsWithQuorum, NoFailedPlan
-  always eventually resumes: 1.Controller.quorate implies 1.found == exitPromoted
+  always eventually resumes: 1.Controller.quorate implies 1.promoted
   sometimes withdrawn: 1.wasDropped
   expect holds, distinct 451
 }
@@ -137,7 +110,7 @@ model WaitingStartLosesLease of WithdrawalRules {
   }
   monitors BeginsWithLease, NoFailedPlan
   sometimes withdrawn: 1.wasDropped
-  sometimes startsLater: 1.wasDropped and 1.found == exitOk
+  sometimes startsLater: 1.wasDropped and 1.active
   expect holds, distinct 6_136
 }
 
@@ -165,15 +138,16 @@ monitor BeginsWithParentsLease {
 }
 
 stack SteppingParent = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
-  RemoteNodes, Controller, Executor, DelayedAgent, Console
-stack DelayingOutpost = Outpost, RemoteExecutor, Executor, DelayedAgent
+  RemoteNodes, Records, Inheritance, Controller, Executor, Trials, Withdrawals, Console
+stack DelayingOutpost = Outpost, Records, Inheritance, RemoteExecutor, Executor, Trials, Withdrawals
 
-model WaitingStartOnSatellite {
-  nodes satellite: 1 of DelayingOutpost { Outpost { room: 2, members: members } }
+model WaitingStartOnSatellite of OutpostRules {
+  nodes satellite: 1 of DelayingOutpost { Outpost { room: 2, members: members }, Trials { atOnce: true, delays: true } }
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 1 of SteppingParent {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: ticketed(withSatellite(1), "stop"), comparesPlans: false },
+    Trials { atOnce: true, delays: true },
     Replicator { comparesDigests: false }
   }
   world {

@@ -4,6 +4,7 @@ use cluster/controller: Controller
 use cluster/models/gate: ArbitraryStart, ArbitraryStartWithTicket, FrozenNewcomer, FrozenProbe, ReplicasDiverge
 use cluster/models/gate-rules: GateExaminer, GateRules
 use cluster/models/migration: MigrationDeletedAndRestored
+use cluster/models/contracts/controller: DeployedPair
 
 // ---------------------------------------------------------------- under a faulty scheduler
 
@@ -208,4 +209,16 @@ mutant RecoversFailedProbe of Controller on FrozenProbe {
 mutant ForgetsDeletedDoubt of Controller on MigrationDeletedAndRestored {
   change `if exists node in work.nodes: node.unclean { return input.doubted }` to `if true { return configured }`
   caught by nothingRefused
+}
+
+/// The gate gets an empty table of roles. The scheduler's plans are right, so no resource runs twice.
+mutant GateWithoutRoles of Controller on DeployedPair {
+  change `memory: memory, roles: roles` to `memory: memory, roles: {}`
+  caught by covers
+}
+
+/// An admitted action does not raise the role of its instance.
+mutant AdmitsWithoutRecord of Controller on DeployedPair {
+  change `rememberOperation(memory, replica.cluster, job, target) raiseRole(node, job, target)` to `rememberOperation(memory, replica.cluster, job, target)`
+  caught by covers
 }

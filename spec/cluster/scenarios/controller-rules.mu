@@ -10,8 +10,8 @@ use cluster/rejoining: isSurvivor, mustProbeFirst
 use cluster/revisions: Revision
 use cluster/models/cibs: bare, requiringUnfencing, sized, withOption
 use cluster/models/scripted: ScriptedController, firstRing, nextRing
-use cluster/models/world: probe
 use cluster/scenarios/remote-executor: exitCode, starting
+use cluster/models/agents: probe
 
 fn tasks(all: list<Execute>): list<text> = [one.job.task for one in all]
 /// The actions of the latest requests to the fencer.
@@ -44,11 +44,11 @@ scenario "half of a pair unfences itself before it fences its peer, and only the
   expect emitted(Execute) == []
   run Announced(Unfenced(1, done: true), from: 1) at 1
   settle for 1s
-  expect keys(1.fencing) == { 2 } and 1.PromptAgents.active == {}
+  expect keys(1.fencing) == { 2 } and 1.services == {}
   run Announced(Fenced(9, done: true, succeeded: {}), from: 1) at 1
   run Announced(Fenced(2, done: true, succeeded: {}), from: 1) at 1
   settle for 1s
-  expect 1.PromptAgents.active == { "web" } and 1.idle
+  expect 1.services == { "web" } and 1.idle
   // The next ring unfences only the node that has returned.
   run Regular(nextRing, { 1, 2 }) at 1
   run Synchronized(fabric(2), {}, unchallenged) at 1
@@ -66,10 +66,10 @@ scenario "a restarted daemon that may have been cut off stops its resource befor
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
   run Synchronized(fabric(1), {}, unchallenged) at 1
   settle for 1s
-  expect 1.stops == ["web"] and 1.PromptAgents.active == {} and requested(emitted(FencingNeeded)) == { 1: "on" }
+  expect 1.stops == ["web"] and 1.services == {} and requested(emitted(FencingNeeded)) == { 1: "on" }
   run Announced(Unfenced(1, done: true), from: 1) at 1
   settle for 1s
-  expect 1.PromptAgents.active == { "web" } and not isSurvivor(1.own) and not mustProbeFirst(1.own)
+  expect 1.services == { "web" } and not isSurvivor(1.own) and not mustProbeFirst(1.own)
 }
 
 scenario "a node that cannot prove its reset is unfenced only with quorum" on ScriptedController {
@@ -112,7 +112,7 @@ scenario "an operator reports a failure, and fences the node itself" on Scripted
   settle for 1s
   run Reconfigured(bare(1), {}) at 1
   settle for 1s
-  expect 1.PromptAgents.active == {} and 1.idle and 1.own.histories == []
+  expect 1.services == {} and 1.idle and 1.own.histories == []
   run ApplyRequest(FenceAtOnce(1, "off"), from: 1) at 1
   expect [o.request.undelayed and o.request.delay == 0 for o in emitted(FencingOrdered)] == [true]
   run Announced(Fenced(1, done: true, succeeded: {}), from: 2) at 1

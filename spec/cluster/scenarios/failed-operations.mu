@@ -2,9 +2,10 @@
 
 use policy/ocf: taskStart
 use cluster/models/abstract-ring: Gone
-use cluster/models/recovery: RecoveryCounts, BaseDies, Forgive, StepBack
+use cluster/models/recovery: RecoveryCounts, Forgive, StepBack
 use cluster/models/single-faults: ClusterFailing, ClusterFails
-use cluster/models/world: Command, Die, Fail, web
+use cluster/models/world: Command
+use cluster/models/agents: Die, Fail, web
 
 scenario "a monitor finds the resource stopped, and it restarts in place" on ClusterFails {
   settle
@@ -35,19 +36,19 @@ scenario "a stop fails, and the node is fenced before the resource starts elsewh
 }
 
 scenario "a group moves at its migration threshold, and may return only after a cleanup" on RecoveryCounts {
-  settle for 3s
-  run BaseDies at 1
-  settle for 3s
-  run BaseDies at 1
-  settle for 3s
-  expect 1.active == { "base", "service" } and 2.active == {}
-  run BaseDies at 1
-  settle for 3s
-  expect 1.active == {} and 2.active == { "base", "service" }
+  settle
+  run Die at 1
+  settle
+  run Die at 1
+  settle
+  expect 1.services == { "base", "service" } and 2.services == {}
+  run Die at 1
+  settle
+  expect 1.services == {} and 2.services == { "base", "service" }
   run StepBack at 2
-  settle for 3s
-  expect 1.active == {} and 2.active == {}
+  settle
+  expect 1.services == {} and 2.services == {}
   run Forgive at 1
-  settle for 3s
-  expect 1.active == { "base", "service" }
+  settle
+  expect 1.services == { "base", "service" }
 }

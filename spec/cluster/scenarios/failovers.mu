@@ -5,7 +5,8 @@ use cluster/models/combined-faults: ClusterRestartsAll, ClusterShutdown, PairFau
   PairPromotes, PairPrimaryRestarts, PairFailingNotify
 use cluster/models/configuration-changes: ClusterLostDisk, PairReturns, PairStandby
 use cluster/models/single-faults: ClusterCrash, ClusterPart, ClusterOrders, ClusterReturn
-use cluster/models/world: Command, Fail, LoseDisk, primary, web
+use cluster/models/world: Command, LoseDisk
+use cluster/models/agents: Fail, primary, web
 
 scenario "a node dies, and its resource moves" on ClusterCrash {
   settle for 10s

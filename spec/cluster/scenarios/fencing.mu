@@ -6,7 +6,7 @@ use cluster/models/abstract-ring: Gone, Kill, Unplug
 use cluster/models/combined-faults: ClusterDisabledDevice, ClusterOneFencer, ClusterSplitLevel, PairOrphan
 use cluster/models/fencer: FencerLevels, Flap, Refuse
 use cluster/models/single-faults: ClusterPart, ClusterReturnsFirst
-use cluster/models/world: web
+use cluster/models/agents: web
 
 scenario "the device fails from one member, and another member fences the node" on ClusterOneFencer {
   settle

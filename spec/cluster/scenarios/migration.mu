@@ -2,7 +2,8 @@
 
 use cluster/models/abstract-ring: Gone, Part
 use cluster/models/migration: Migration, MigrationFails, MigrationSourceLost, MigrationTargetLost
-use cluster/models/world: Command, Fail
+use cluster/models/world: Command
+use cluster/models/agents: Fail
 
 scenario "a guest leaves a node in standby without a restart" on Migration {
   settle

@@ -74,10 +74,10 @@ scenario "an abandoned plan is followed by the next as soon as the grant is conf
   settle for 3100ms
   run TicketsChanged({ "shop": false }, timed: false) at 1
   settle for 1s
-  expect 1.planFailed and 1.PromptAgents.active == {}
+  expect 1.planFailed and 1.services == {}
   run TicketsChanged({ "shop": false }, timed: true) at 1
   settle for 1s
-  expect not 1.planFailed and 1.PromptAgents.active == { "web" }
+  expect not 1.planFailed and 1.services == { "web" }
 }
 
 scenario "a plan that has hung is tried again only after a pause" on SiteController {
@@ -91,7 +91,7 @@ scenario "a plan that has hung is tried again only after a pause" on SiteControl
   settle for 9s
   expect 1.planFailed
   settle for 2s
-  expect not 1.planFailed and 1.PromptAgents.active == { "web" }
+  expect not 1.planFailed and 1.services == { "web" }
 }
 
 scenario "a confirmed grant does not end the pause after a second abandoned plan" on SiteController {
@@ -109,7 +109,7 @@ scenario "a confirmed grant does not end the pause after a second abandoned plan
   settle for 9s
   expect 1.planFailed
   settle for 2s
-  expect not 1.planFailed and 1.PromptAgents.active == { "web" }
+  expect not 1.planFailed and 1.services == { "web" }
 }
 
 scenario "a member withdraws a report of a failed plan that arrives after its next success" on ScriptedController {

@@ -15,6 +15,7 @@ use cluster/models/scripted: ScriptedController, ScriptedRemoteNodes, firstRing,
 use cluster/models/settling: startOrder
 use cluster/scenarios/controller-rules: tasks
 use cluster/scenarios/remote-executor: watching
+use cluster/models/agents: Trials
 
 /// Node 2 is a satellite, from which `web` is banned. The group of `db` may run there. `link` chooses a constraint between the two.
 fn linked(link: int): Cluster {
@@ -57,11 +58,11 @@ scenario "in a satellite's grace period, only resources that no constraint links
   run Reconfigured(linked(2), {}) at 1
   run Proceed(without: { 2 }) at 1
   settle for 1s
-  expect 1.PromptAgents.active == {}
+  expect 1.services == {}
   run Reconfigured(linked(3), {}) at 1
   run Proceed(without: { 2 }) at 1
   settle for 1s
-  expect 1.PromptAgents.active == { "web" } and emitted(CommandSatellite) == [] and 1.fencing == {}
+  expect 1.services == { "web" } and emitted(CommandSatellite) == [] and 1.fencing == {}
   run RemoteLost(9) at 1
   run Reconfigured(withoutOperations(linked(3)), {}) at 1
   run Proceed(without: { 2 }) at 1
@@ -118,7 +119,7 @@ scenario "an attribute that nothing reads causes no plan" on ScriptedController 
 }
 
 scenario "the pause before another promotion ends with a new transition or ring" on ScriptedController with {
-  PromptAgents { failedPromotions: 99 }
+  Trials { broken: { "promote" } }
 } {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1

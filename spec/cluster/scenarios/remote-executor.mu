@@ -8,7 +8,7 @@ use cluster/outcomes: AgentResult, Job, emptyHistory
 use cluster/remote-executor: ParametersSupplied, RemoteStarted
 use cluster/remote-messages: Directive, RemoteCommand, RemoteSession, RequestState, SendReport
 use cluster/models/scripted: ScriptedRemote, firstRing, nextRing
-use cluster/models/world: probe
+use cluster/models/agents: probe
 
 fn session(): RemoteSession = RemoteSession(nextRing, serial: 2)
 fn command(directive: Directive): RemoteCommand = RemoteCommand(session(), directive, notice: None, call: "sealed")

@@ -15,9 +15,9 @@ use cluster/scenarios/controller-rules: newcomer
 use cluster/revisions: CommitState, Revision
 use cluster/models/cibs: bare
 use cluster/models/scripted: Loopback, ScriptedServices, firstRing, nextRing
-use cluster/models/settling: PromptAgents
+use cluster/models/agents: Trials
 
-stack DisklessController = Loopback, Controller, Executor, PromptAgents
+stack DisklessController = Loopback, Controller, Executor, Trials
 model SavingController {
   nodes 1 of DisklessController { Controller { initial: bare(3) } }
 }

@@ -2,7 +2,8 @@
 
 use cluster/models/abstract-ring: Gone, Unplug
 use cluster/models/leases: LeaseBesideStuck, LeaseDeadman, PairLease, PairRevokes
-use cluster/models/world: Command, Fail, web
+use cluster/models/world: Command
+use cluster/models/agents: Fail, web
 
 scenario "a lease expires although the node that requested it is lost, and the resource stops" on PairLease {
   settle

@@ -7,8 +7,9 @@ use cluster/models/abstract-ring: Gone, Kill, Part, Switch, Unplug
 use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteRestarts, RemoteUnrelated
 use cluster/models/remote-fencing: RemoteFencedAgain
 use cluster/models/remote-world: Isolate, Reconnect, Snap
-use cluster/models/world: Command, web
+use cluster/models/world: Command
 use cluster/models/editor: ChangeCib
+use cluster/models/agents: web
 
 scenario "a satellite's parent dies, and its resource keeps running under another" on RemoteOrphaned {
   settle

@@ -11,10 +11,14 @@ use cluster/replication: Replicator
 use cluster/ticket-requests: ticketOrder, entryAfter, answersStopped
 use ticket/messages: ShutDown
 use cluster/models/cibs: sized, ticketed
-use cluster/models/world: FragileDisk, Trials
-use cluster/models/abstract-ring: RoomPort, Rooms
+use cluster/models/world: FragileDisk
+use cluster/models/abstract-ring: RoomPort, Rooms, Ordered
 use ticket/models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
 use cluster/models/editor: PromptDisk
+use cluster/models/agents: Trials
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
+use cluster/models/rules: suspects, isAdmitting, heldOn
 
 /// The request `resources-ticket` on a node's control socket.
 machine TicketRequests {
@@ -41,8 +45,8 @@ machine TicketRequests {
   }
 }
 
-stack ControlledSite = RoomPort, FragileDisk, PromptDisk, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, Trials, TicketRequests
+stack ControlledSite = RoomPort, FragileDisk, PromptDisk, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, Trials, TicketRequests
 
 /// The owner's member gets SIGTERM, and may be killed before or during the handover.
 model SitesController of SitesKill {
@@ -62,6 +66,10 @@ model SitesController of SitesKill {
   }
   monitors ActiveOnce, NoFailedPlan
   begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
+  always covers:
+    forall n in here, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m in here: suspects(n, m.id, heldOn(m, o))
   sometimes runs: exists n in here: n.active
   within renewals: forall n in here: n.requests <= 7
   expect holds, distinct 43_101

@@ -5,7 +5,7 @@ use ticket/ticket: Ticket
 use ticket/messages: RevokeTicket, ShutDown, MayExit, GrantTicket
 use ticket/cib-writer: TicketWriter, WriteCib, CibWritten, WriteOutcome, Shutdown
 use cluster/properties: ActiveOnce, Activated, Deactivated, PoweredOff
-use cluster/models/world: web
+use cluster/models/agents: web
 
 /// The state of the ticket in a cluster: granted, in standby or revoked.
 type Wish = Run | Standby | Stop

@@ -1,7 +1,6 @@
 /// Three members whose files have unequal times, with a restart, a lost message and the owner cut off.
 
 use cluster/properties: ActiveOnce, Activated, Deactivated
-use cluster/models/world: web
 use ticket/ticket: Ticket
 use ticket/forwarder: Forwarder
 use ticket/members/registry-members: RegistryMembers
@@ -12,6 +11,7 @@ use ticket/messages: AskConsent, GrantTicket, MayExit, ReleaseTicket, RevokeTick
 use ticket/models/late-messages: PromptSite
 use ticket/models/sites: FirstGrant
 use ticket/models/member-host: EditFile, MemberHost, three, withoutFirst, withoutSecond
+use cluster/models/agents: web
 
 /// A site's service, which ends when its grant has ended and it has had the time to stop. A restart is that of the whole machine.
 /// `SitesKill` has a service that outlives its member.

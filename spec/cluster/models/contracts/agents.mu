@@ -1,5 +1,5 @@
 /// The contract of resource agents. Each call gets one result, at any later time. Its action may take effect at any moment before that,
-/// or never. The result is any that `isTruthful`. `Trials` (cluster/models/world) plays all of this on `TakeEffect` and `EndCall`.
+/// or never. The result is any that `isTruthful`. `Trials` (cluster/models/agents) plays all of this on `TakeEffect` and `EndCall`.
 
 use policy/ocf: exitError, exitFailedPromoted, exitNotConfigured, exitNotInstalled, exitNotRunning, exitOk,
   exitPromoted, statusDone, statusNotInstalled, statusTimedOut, taskDemote, taskMonitor, taskPromote, taskStart,

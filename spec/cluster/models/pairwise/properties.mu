@@ -12,9 +12,10 @@ use cluster/outcomes: isProbe, mayRun
 use cluster/planner: planTransition
 use cluster/properties: ChangesKept, FencedIsOff, SoundPlans
 use cluster/steps: taskOf
-use cluster/models/abstract-ring: DaemonExited, Gone, working
+use cluster/models/abstract-ring: DaemonExited, Gone, working, Ordered
 use cluster/models/pairwise/features: Features, clusterWith, ticketRole
 use cluster/models/pairwise/world: AgentBegan, AgentFailed, DirectedNode, DirectedRoom, Director, Disturbed
+use cluster/models/rules: ControllerRules, suspects, isAdmitting
 
 monitor Restraint {
   state {
@@ -96,12 +97,12 @@ fn delaysYielding(n: Controller, d: Director): bool {
 }
 
 /// Node 2 has quorum alone, and node 1 does not.
-model Pairwise {
+model Pairwise of ControllerRules {
   nodes members: 2 of DirectedNode {
     RoomPort {
       room: 3,
       quorum: 2,
-      tieBreaker: Some(2),
+      favoured: Some(2),
       joinsAtStart: false,
       lagging: true,
       unfences: true,
@@ -120,6 +121,10 @@ model Pairwise {
   monitors ChangesKept, FencedIsOff, NoNeedlessDisruption, SoundPlans, Restraint
   fair weak deliver, restarts
   fair strong timers
+  always covers:
+    forall n in members, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m, copies in o.machines: suspects(n, m, { name: copy.role for name, copy in copies })
   always once: 3.isActiveOnce
   always oppositesApart: 3.areOppositesApart
   always yieldsAtOnce: no n in members, d in room: delaysYielding(n, d)

@@ -17,17 +17,18 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/gate/roles: ActiveSinceBoot
-use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, Finished, Inherited, ParametersCompared,
-  Planned, ReadClock, Reconfigured, CallDue, RunAgent, SubmitRequest, Synchronized
+use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, Finished, ParametersCompared, Planned,
+  ReadClock, Reconfigured, CallDue, RunAgent, SubmitRequest, Synchronized
 use cluster/outcomes: AgentResult, Instance, Job, isProbe
 use cluster/properties: PoweredOff
 use cluster/replication: CibStore, Replicator
 use cluster/models/abstract-ring: Gone, JoinRing, KillAll, KillDaemon, Mend, Ordered, OrderedMessage, Part, Room,
   RoomPort, Unplug
 use cluster/models/pairwise/features: Errand, Features, clusterWith, errandsFor, instancesOf, ticketRole
-use cluster/models/world: labelIn, probe
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
+use cluster/models/agents: labelIn, probe
+use cluster/models/records: Records
+use cluster/inheritance: Inheritance
 
 /// An active resource, and the label of the parameters that it runs with.
 type ActiveCopy = { role: int, definition: text }
@@ -325,13 +326,7 @@ machine DirectedHost {
     }
     emit ReadClock
   }
-  on MayBoot {
-    if active != {} {
-      emit Inherited(probes: { probe with { name: name }: false for name in keys(active) }, sameBoot: true)
-      emit ActiveSinceBoot(instances: { Instance(name: name, number: None) for name in keys(active) })
-    }
-    emit JoinRing
-  }
+  on MayBoot { emit JoinRing }
   on RunErrand(errand) {
     let changed: set<text> = if config.features.change == "none" then {} else { "web" }
     match errand {
@@ -384,6 +379,6 @@ machine DirectedHost {
   }
 }
 
-stack DirectedNode = RoomPort, CibStore, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
-  Executor, DirectedHost
+stack DirectedNode = RoomPort, CibStore, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
+  Inheritance, Controller, Executor, DirectedHost
 stack DirectedRoom = Room, Director
