@@ -53,6 +53,33 @@ describe('muster evidence', () => {
     })
   })
 
+  test('records the numbers of states if the file asks for them, and fails while one is stale', async () => {
+    const { run, ledger, edit } = project({ 'spec/evidence.json': '{"states":{"Deleted":1}}' })
+    edit(', distinct 4', '')
+    expect(await run('evidence')).toMatchObject({ status: 1, stderr: expect.stringContaining('+ Fills has 4 states') })
+    expect((await run('evidence', '--write')).status).toBe(0)
+    expect(ledger().states).toEqual({ Fills: 4 })
+    expect((await run('evidence')).status).toBe(0)
+    edit(/mod 2(.*), distinct 4/s, 'mod 3$1')
+    expect(await run('evidence')).toMatchObject({ status: 1, stderr: expect.stringContaining('+ Fills has 5 states') })
+    for (const command of [['check', 'Fills', '--expect'], ['test']])
+      expect(await run(...command)).toMatchObject({ status: 1, stdout: expect.stringContaining('expected distinct 4') })
+  })
+
+  test('searches the deferred models, and only those, with --deferred', async () => {
+    const { run, edit } = project({ 'spec/evidence.json': '{"deferred":["Fills"]}' })
+    expect(await run('evidence', '--deferred')).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('1 passed'),
+    })
+    edit('1.level <= 3', '1.level <= 2')
+    expect(await run('evidence', '--deferred')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('FAILED Fills'),
+    })
+    expect((await run('evidence', '--deferred', '--json')).status).toBe(4)
+  })
+
   test('keeps walks and vacuous models apart', async () => {
     const more = `use tank: Fills
       model Wild of Fills { world { pauses <= 1 } always positive: 1.level >= 0 sometimes never: 1.level == 1 expect vacuous }`

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
 import type { Allowance, Check } from '../evidence/checks.ts'
 import { laxityOf, misfitIn, whyUnfounded } from '../evidence/claims.ts'
+import { changedCounts, statesAfter } from '../evidence/counts.ts'
 import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
@@ -26,6 +27,7 @@ interface EvidenceOptions {
   readonly seed?: number
   readonly maxSeconds?: number
   readonly budget?: number
+  readonly deferred?: boolean
   readonly page?: readonly string[]
   readonly write?: boolean
   readonly uncovered?: boolean
@@ -56,12 +58,19 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   if (typeof ledger === 'string') return refuse(`${file}: ${ledger}`)
   const misfit = misfitOf(ledger, program)
   if (misfit !== undefined) return refuse(`${file}: ${misfit}`)
+  if (options.write && !ledger.states && (options.page ?? options.budget ?? options.mutants) === undefined)
+    return refuse(`--write requires --page, --mutants, --budget, or the field "states" in ${file}`)
 
   const baseline = new Baseline(program, sources, { cache: options.cache, weak: options.mutants !== undefined })
   const checks = checksOf(program, sources, ledger).filter(
     check => names.length === 0 || subjects.some(one => one.isCheckedBy(check)),
   )
-  const { observed, deferred, failed } = measured(checks, baseline, withCitedRequired(ledger), options.budget)
+  const { observed, deferred, failed } = measured(checks, baseline, withCitedRequired(ledger), options)
+  const staleCounts = settleCounts(file, changedCounts(observed, ledger, modelsOf(program)), program, options)
+  if (options.deferred) {
+    tell(`${observed.length - failed} passed, ${failed} failed`)
+    return failed > 0 || staleCounts ? 1 : 0
+  }
   const before = process.cpuUsage()
   const claims = subjects.flatMap(one => claimFailuresOf(one.name, ledger, baseline, observed, options.strict === true))
   const unfounded = claims.filter(one => one !== undefined)
@@ -94,20 +103,20 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   print(rows, options)
   if (!passed && (options.write || options.mutants)) tell('muster: a check fails, so nothing was drawn or written')
   const stale = passed && (options.page ?? []).filter(page => isStale(page, rows, writes)).length > 0
-  return passed && !stale ? 0 : 1
+  return passed && !stale && !staleCounts ? 0 : 1
 }
 
 function misuseOf(
   names: readonly string[],
-  { page = [], budget, mutants, seed, maxSeconds, write }: EvidenceOptions,
+  { page = [], budget, mutants, seed, maxSeconds, deferred, json, uncovered, strict }: EvidenceOptions,
 ): string | undefined {
   if (names.length > 0 && page.length > 0) return 'a page shows all machines: name none with --page'
   if (mutants === 0 || budget === 0) return '--mutants and --budget must be at least 1'
   if (seed !== undefined && mutants === undefined) return '--seed requires --mutants'
   if (maxSeconds !== undefined && (mutants === undefined || maxSeconds === 0))
     return '--max-seconds requires --mutants, and must be at least 1'
-  if (write && page.length === 0 && (budget ?? mutants) === undefined)
-    return '--write requires --page, --mutants or --budget'
+  if (deferred && (page.length > 0 || (budget ?? mutants ?? json ?? uncovered ?? strict) !== undefined))
+    return '--deferred prints no table, so it takes only --write, --cache and --spec'
   for (const file of page) {
     if (!statsOf(file)?.isFile()) return `${file}: there is no such file`
     const bytes = readFileSync(file)
@@ -138,9 +147,11 @@ function measured(
   checks: readonly Check[],
   baseline: Baseline,
   ledger: Ledger,
-  budget: number | undefined,
+  { budget, deferred: onlyDeferred = false }: EvidenceOptions,
 ): { readonly observed: readonly Observed[]; readonly deferred: readonly string[]; readonly failed: number } {
-  const due = checks.filter(one => !isLeftOut(one, budget === undefined ? ledger : { ...ledger, deferred: [] }))
+  const due = checks.filter(
+    one => isLeftOut(one, budget === undefined ? ledger : { ...ledger, deferred: [] }) === onlyDeferred,
+  )
   const models = due.filter(one => one.kind !== 'scenario').map(one => one.model)
   const progress = announce(models, due.length - models.length)
   const allowanceOf = ({ kind, name, model }: Check): Allowance => ({
@@ -158,6 +169,20 @@ function measured(
   const deferred = budget === undefined ? [] : deferredFor(budget, all, ledger.required).filter(one => !fails(one))
   const observed = all.filter(one => !deferred.includes(one))
   return { observed, deferred: deferred.map(one => one.check.name), failed: failed.length }
+}
+
+/** Reports the changed numbers of states, or records them. Returns whether the file is stale. */
+function settleCounts(
+  file: string,
+  changed: ReadonlyMap<string, number>,
+  program: TProgram,
+  { write }: EvidenceOptions,
+): boolean {
+  if (changed.size === 0) return false
+  if (write) updateLedger(file, now => ({ states: statesAfter(now, changed, modelsOf(program)) }))
+  const lines = [...changed].map(([name, count]) => `${name} has ${count} states`)
+  tell([write ? `wrote ${file}` : `${file} is stale; --write updates it`, ...lines].join('\n+ '))
+  return !write
 }
 
 /** One entry for each claim of a subject, which is `undefined` if it is founded, and one for each objection of `--strict`. */

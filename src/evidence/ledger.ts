@@ -48,6 +48,8 @@ export interface Ledger {
   readonly required: readonly string[]
   /** The models whose search is left out for its cost. */
   readonly deferred: readonly string[]
+  /** By model, the number of states that its search has. If the field is absent, none is recorded. */
+  readonly states?: Readonly<Record<string, number>>
   /** With `fail`, a scenario that violates an invariant of its model fails. By default it passes with a warning. */
   readonly scenarioInvariants?: 'warn' | 'fail'
   /** The latest draw of mutants, by subject. */
@@ -86,6 +88,7 @@ const fields = new Map<string, Rule>([
   ['version', ['1', value => value === 1]],
   ['walks', counts],
   ['steered', counts],
+  ['states', counts],
   [
     'guarantees',
     [

@@ -10,7 +10,7 @@ use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompare
 use cluster/outcomes: AgentResult
 use cluster/properties: SoundPlans
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Gone, RoomPort, Rooms, Ordered
+use cluster/models/abstract-ring: DaemonExited, RoomPort, Rooms, Ordered
 use cluster/models/cibs: bare, promotable, redefined, sized
 use cluster/models/migration: migrating
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
@@ -64,8 +64,6 @@ model PromotedDeleted of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Command(wish in { Replace }) at members <= 1
   }
   monitors SoundPlans
@@ -75,7 +73,7 @@ model PromotedDeleted of ControllerRules {
         implies forall m in members: m.Instances.active == {} or suspects(n, m.id, { "web": started })
   always ownResourceOnly: keys(1.tasks) subset { "test" }
   sometimes deleted: get(1.tasks, "test") == Some({ taskStart, taskPromote, taskDemote, taskStop })
-  expect holds, distinct 167
+  expect holds
 }
 
 /// The only resource is a fence device, and the defaults allow migration.
@@ -93,8 +91,6 @@ model DeviceMoves of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     gone after DaemonExited
     operator Command(wish in { Shutdown }) at { 1 } <= 1
   }
@@ -105,5 +101,5 @@ model DeviceMoves of ControllerRules {
         implies forall m in members: m.Instances.active == {} or suspects(n, m.id, { "web": started })
   begins runs: 1.Instances.active != {} and forall n in members: n.idle
   sometimes moves: not 1.up and 2.Instances.active != {}
-  expect holds, distinct 172
+  expect holds
 }

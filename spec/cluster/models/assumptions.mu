@@ -56,7 +56,7 @@ model AssumptionsMet of ClusterGuarantees {
   }
   monitors ActiveOnce, FencedIsOff, NoFailedPlan
   always eventually recovers: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 431
+  expect holds
 }
 
 fn requiringQuorum(inout given: Cluster) {

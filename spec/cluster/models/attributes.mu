@@ -15,7 +15,7 @@ use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
 use cluster/models/world: FragileDisk
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, LoseToken, Part, Mend, working, Ordered
+use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, LoseToken, Part, Mend, working, Ordered
 use cluster/models/editor: PromptDisk
 use cluster/models/agents: Trials
 use cluster/models/records: Records
@@ -79,10 +79,6 @@ base model AttributeRules of ControllerRules {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  world {
-    links stream, notice Gone
-    timers early <= 0
-  }
   monitors FreshScores, ActiveOnce, SoundPlans
   begins idle:
     forall a, b in members:
@@ -107,7 +103,7 @@ model ScoreRestart of AttributeRules {
     operator Kill at members <= 1
   }
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 35_133
+  expect holds
 }
 
 /// The ring forms again while the agents start and set their scores. No agent waits for it, and no transition misses a score.
@@ -127,7 +123,7 @@ model ScoreDuringReform of AttributeRules {
           m in keys(n.Controller.attributes)
             or no r in nodeHistoryOf(n.replica.cluster.cib.nodes[h]).histories: runs(r.entries)
   sometimes whileReforming: exists n in members: n.Attributes.phase == Suspended and n.updates != {}
-  expect holds, distinct 273_817
+  expect holds
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
@@ -150,8 +146,6 @@ model ScoreFenced of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
@@ -166,7 +160,7 @@ model ScoreFenced of ControllerRules {
   always voided:
     forall n in strong:
       1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
-  expect holds, distinct 5_974
+  expect holds
 }
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.
@@ -190,7 +184,7 @@ model AttributeDampened of AttributeRules {
     exists n in members: exists _, a in n.table[n.id]: not a.private
     ~> exists n in members: n.Controller.attributes != {}
   sometimes delayed: exists n in members: exists _, a in n.table[n.id]: not a.private and a.written == None
-  expect holds, distinct 12_150
+  expect holds
 }
 
 /// The score that a start sets aborts the transition. The instance must still be notified of its start.
@@ -202,13 +196,10 @@ model ScoreNotified of ControllerRules {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  world {
-    links stream, notice Gone
-  }
   monitors SoundPlans
   always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 39
+  expect holds
 }
 
 /// The same at a site without the ticket for the promoted role, where the controller looks for urgent steps after every abort.
@@ -216,5 +207,5 @@ model ScoreNotifiedWithoutTicket of ScoreNotified {
   nodes members { Controller { initial: unscored(promotionTicketed(sized(1), true)) } }
   always toldOfStart: forall n in members: n.idle and n.Trials.active implies n.notified
   sometimes promotes: exists n in members: n.idle and n.Trials.active
-  expect holds, distinct 30
+  expect holds
 }

@@ -69,7 +69,7 @@ model SplitPairChanges of PairAuthority {
   }
   sometimes survivorChanges: Replace in 1.acknowledged and 1.heirs == { 1 } and 1.revision.ring.seq > 2
   sometimes waits: 2.up and not 2.Replicator.ringVerdict.hasNewest
-  expect holds, distinct 158_978
+  expect holds
 }
 
 /// A change reaches only the node that then loses the race, and must not take effect when that node returns.
@@ -81,7 +81,7 @@ model LoserKeepsChange of PairAuthority {
     operator Command(wish in { Replace }) at members <= 1
   }
   monitors ActiveOnce, ChangesKept, NoRevival, FencedIsOff, SoundPlans
-  expect holds, distinct 471
+  expect holds
 }
 
 /// The daemons end one after the other, and each may come up alone.
@@ -93,7 +93,7 @@ model PairRestartsAlone of PairAuthority {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
   sometimes lastContinues: 1.up and 1.mayAct and 1.replicas == { 1 } and 1.ownCommitState.restored
-  expect holds, distinct 19_856
+  expect holds
 }
 
 /// Node 2 comes up alone, and may have missed a change. An operator overrides its wait and changes the CIB, and node 1 returns.
@@ -113,7 +113,7 @@ model PairOverridden of PairAuthority {
   sometimes overruled: 2.hasOverridden and 1.discarded != []
   within rings: forall o in room: o.highest <= 7
   assume within rings
-  expect holds, distinct 212_047
+  expect holds
 }
 
 /// For steered walks: three nodes of which any one can be quorate, with any number of faults and changes, and an override.
@@ -156,7 +156,7 @@ model SplitDuringShutdown of PairAuthority {
     operator Overhear(alone in { 1 }) at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds, distinct 2_003
+  expect holds
 }
 
 /// Without quorum, either node may change the CIB.
@@ -171,7 +171,7 @@ model QuorumIgnored of SplitPairChanges {
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
   always outdatedIsIdle: forall n in members: n.up and not n.Controller.ringVerdict.hasNewest implies n.fencing == {}
-  expect holds, distinct 560
+  expect holds
 }
 
 /// Node 3 misses a change, and node 2 loses its disk. The two are quorate, and form one ring after another, before node 1 is back.
@@ -192,7 +192,7 @@ model EmptyFolderVotes of ClusterGuarantees {
       then 1.up and 2.up and 4.highest <= 5 and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
     else 2.up or not 1.up
   sometimes waits: 2.up and 2.replicas == { 2, 3 } and not 2.Replicator.ringVerdict.hasNewest
-  expect holds, distinct 502
+  expect holds
 }
 
 /// The agent of a pair's resource is in a start that never ends, when the other node is lost.
@@ -209,5 +209,5 @@ model RivalBesideAction of ClusterGuarantees {
     operator Kill at members <= 1
   }
   always eventually resolves: exists n in members: n.up and n.mayAct
-  expect holds, distinct 97
+  expect holds
 }

@@ -21,7 +21,7 @@ use cluster/models/world: Controlled, FragileDisk
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 
-model AvailabilityRules of ControllerRules {
+base model AvailabilityRules of ControllerRules {
   world {
     links stream, notice Gone, one order
     gone after DaemonExited

@@ -10,7 +10,7 @@ use cluster/messages: Announce, Serving
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, withOption
 use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
-use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
+use cluster/models/abstract-ring: Rooms, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
   Unplug, Kill, KillAll, twoSupplies, outdatedList
 use cluster/models/agents: Fail, web, primary, Trials
 use cluster/models/rules: ControllerRules
@@ -23,10 +23,6 @@ base model ClusterGuarantees of ControllerRules {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  world {
-    links stream, notice Gone
-    timers early <= 0
-  }
   monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption, ExecutorRules, SoundPlans
   fair weak deliver, restarts
   fair strong timers
@@ -47,7 +43,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 19_654
+  expect holds
 }
 
 /// A pair undergoes any two of these: a killed daemon, a power loss, a split, a failing operation and a shutdown.
@@ -70,7 +66,7 @@ model PairFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   assume within rings
-  expect holds, distinct 148_840
+  expect holds
 }
 
 /// A pair undergoes any four, and may lose its token as well.
@@ -79,11 +75,11 @@ model PairFourFaults of PairFaults {
     operator LoseToken(node in { 1 }) at room <= 1
     faults <= 4
   }
-  expect holds, distinct 7_611_856
+  expect holds
 }
 
-/// Three nodes undergo any two faults and commands.
-model ClusterFaults of ClusterGuarantees {
+/// Three nodes undergo any three faults and commands.
+model ClusterThreeFaults of ClusterGuarantees {
   world {
     gone after DaemonExited
     restarts
@@ -92,18 +88,12 @@ model ClusterFaults of ClusterGuarantees {
     operator LoseToken(node in { 2 }) at room <= 1
     operator Fail at { 1 } <= 1
     operator Command(wish in { Shutdown }) at { 1 } <= 1
-    faults <= 2
+    faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
   assume within rings
-  expect holds, distinct 607_168
-}
-
-/// Three nodes undergo any three.
-model ClusterThreeFaults of ClusterFaults {
-  world { faults <= 3 }
-  expect holds, distinct 5_268_194
+  expect holds
 }
 
 /// A lost token forms the ring again at any moment of a move, and a message may be delivered in the transitional configuration.
@@ -119,7 +109,7 @@ model PairReforms of PairFaults {
     faults <= 3
   }
   always eventually recovers: true
-  expect holds, distinct 290_991
+  expect holds
 }
 
 /// A daemon that restarts forms a ring of its own before it finds its peer.
@@ -133,7 +123,7 @@ model PairBootsAlone of PairFaults {
   }
   always eventually recovers: true
   within rings: forall o in room: o.highest <= 6
-  expect holds, distinct 1_653_683
+  expect holds
 }
 
 /// Each node has one probe or start at a time, and two resources to probe.
@@ -147,7 +137,7 @@ model PairWindow of PairFaults {
   always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
   sometimes defers: exists n in members: n.backlog != {}
   within rings: true
-  expect holds, distinct 11_714
+  expect holds
 }
 
 /// All daemons are killed while the resource keeps running, and restart in any order.
@@ -160,7 +150,7 @@ model ClusterRestartsAll of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
   assume within rings
-  expect holds, distinct 196_411
+  expect holds
 }
 
 /// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
@@ -177,7 +167,7 @@ model PairMaintenance of ClusterGuarantees {
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
   within oneRequest: size(2.pending) <= 1
   within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
-  expect holds, distinct 43_187
+  expect holds
 }
 
 /// A shutdown waits for a stop, however slow, and no node is fenced.
@@ -189,7 +179,7 @@ model ClusterShutdown of ClusterGuarantees {
   always notFenced: FencedIsOff.off == {}
   leadsTo leaves: 1.wishes != [] ~> not 1.up
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 167
+  expect holds
 }
 
 /// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
@@ -220,7 +210,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].nodeState != None
         and b.served
         and not b.released
-  expect holds, distinct 17_843
+  expect holds
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -233,7 +223,7 @@ model ClusterOneFencer of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 250
+  expect holds
 }
 
 /// No survivor reaches both devices of the only level.
@@ -244,7 +234,7 @@ model ClusterSplitLevel of ClusterOneFencer {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 556
+  expect holds
 }
 
 /// A device that is no longer wired to its node has been disabled.
@@ -260,7 +250,7 @@ model ClusterDisabledDevice of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   sometimes moves: 2.Trials.active
-  expect holds, distinct 69
+  expect holds
 }
 
 /// The promoted instance loses its daemon or its link, and an operation may fail.
@@ -281,7 +271,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 18_468
+  expect holds
 }
 
 /// The daemon of the promoted instance restarts while its node is in maintenance.
@@ -298,7 +288,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
     restarts
     operator Kill at { 2 } <= 1
   }
-  expect holds, distinct 521
+  expect holds
 }
 
 /// The resource is removed from the CIB while its daemon is down.
@@ -315,7 +305,7 @@ model PairOrphan of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 2 } <= 1
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
-  expect holds, distinct 8_290
+  expect holds
 }
 
 /// The resource is removed while a restarted daemon waits for its peer, before the first probe.
@@ -330,7 +320,7 @@ model StartupOrphan of PairOrphan {
   world {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds, distinct 310
+  expect holds
 }
 
 /// A starting cluster fences an absent node only after it has waited for it with quorum.
@@ -364,7 +354,7 @@ model StaggeredStart of ClusterGuarantees {
   begins settled: true
   sometimes waitedAlone: 1.Controller.phase == Acting and 1.Controller.members == { 1 } and not 1.awaitingNodes
   sometimes fences: 3 in keys(1.Controller.fencing)
-  expect holds, distinct 1_873
+  expect holds
 }
 
 /// Every notification fails.
@@ -381,5 +371,5 @@ model PairFailingNotify of ClusterGuarantees {
   begins settled: forall n in members: n.Controller.members == { 1, 2 }
   always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 2_934
+  expect holds
 }

@@ -16,7 +16,7 @@ model AbandonedChange of ClusterGuarantees {
   }
   monitors ChangesKept, NoRevival, NoFailedPlan
   sometimes abandoned: 1.withAbandonedChanges == { 1 }
-  expect holds, distinct 255_147
+  expect holds
 }
 
 /// Two daemons are killed during a change or after it, and have to learn from their disks which revision was used.
@@ -28,7 +28,7 @@ model AbandonedAtRestart of AbandonedChange {
     operator Mend at room <= 0
     operator Kill at members <= 2
   }
-  expect holds, distinct 15_859
+  expect holds
 }
 
 /// A change is acknowledged without node 3. Node 2 then loses its disk, and uses the earlier CIB with node 3 until node 1 is back.
@@ -42,7 +42,7 @@ model CommittedOnOneDisk of AbandonedAtRestart {
   monitors ChangesKept, NoFailedPlan
   sometimes abandoned: true
   sometimes missed: Replace in 1.acknowledged and not 1.up and 3.writable and 3.revision.epoch == 0
-  expect holds, distinct 14_512
+  expect holds
 }
 
 /// One node of a pair has a change acknowledged while the ring splits, and the other is quorate without it.
@@ -59,7 +59,7 @@ model CommittedInPair of ClusterGuarantees {
   }
   always committedFirst:
     Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.ownCommitState.committed.epoch > 0
-  expect holds, distinct 46_782
+  expect holds
 }
 
 /// Two rings in turn end with an uncommitted change. The holder of the first has restarted, which must not make its change win.
@@ -71,7 +71,7 @@ model AbandonedTwice of AbandonedAtRestart {
     operator Command(wish in { Replace }) at { 1, 2 } <= 2
   }
   within apart: not (3.up and 3.commitState != None and 3.ownCommitState.committed.epoch > 0 and 1 in 3.replicas)
-  expect holds, distinct 110_844
+  expect holds
 }
 
 /// A quorum of disks has an unconfirmed change, and only node 3 has recorded that. Node 1 has restarted, so its ring with node 2 does

@@ -11,7 +11,7 @@ use cluster/leases: Leases
 use cluster/messages: Cluster, RunAgent, TicketStopped
 use cluster/properties: NoFailedPlan, ChangesKept, Activated, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Gone, Kill, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Kill, RoomPort, Rooms
 use cluster/models/cibs: preferringB, sized, ticketed, value, withOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
@@ -63,8 +63,6 @@ model GroupDeleted of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     gone after DaemonExited
     restarts
     operator Kill at members <= 1
@@ -81,7 +79,7 @@ model GroupDeleted of ControllerRules {
         implies n.services == {} and (n.deletions == {} or size(n.Controller.members) < size(members))
   always eventually rests: forall n in members: n.up and n.idle
   sometimes deleted: exists n in members: "files" in toSet(n.stops)
-  expect holds, distinct 328
+  expect holds
 }
 
 /// The same on a pair. The change may be made while the daemon of the group's node is down, and its origin may die.
@@ -98,7 +96,7 @@ model GroupDeletedOnPair of GroupDeleted {
   always samePlans:
     (forall n in members: n.up and n.Controller.phase == Acting) and 1.replica.place == 2.replica.place
       implies 1.replica == 2.replica
-  expect holds, distinct 31_286
+  expect holds
 }
 
 /// The group's node misses the change, and the other node restarts before it is back. Only the former then has a record.
@@ -110,14 +108,14 @@ model DeletionMissed of GroupDeletedOnPair {
   within inTurn:
     if 1.acknowledged == {} then 1.up and (1.wishes == [] or 1.Controller.members == { 1 } and not 2.up) else true
   within backLast: 1.acknowledged == {} or not 2.up or 1.up and 1.wishes == []
-  expect holds, distinct 135_711
+  expect holds
 }
 
 /// The file system gets another name. The probe by that name must not find what the stop by the old name then unmounts.
 model MemberRenamed of GroupDeleted {
   nodes members { Console { base: grouped(1, ["mount", "web"]) } }
   always carriedOut: 1.up and 1.idle implies 1.services == { "files", "web" }
-  expect holds, distinct 463
+  expect holds
 }
 
 signal Rename
@@ -145,15 +143,13 @@ model MemberRenamedTwice of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Rename at members <= 2
   }
   monitors NoFailedPlan
   begins settled: 1.idle and 1.services == { "files", "web" }
   always carriedOut: 1.idle implies 1.services == { "files", "web" }
   sometimes renamed: "volume" in 1.begun
-  expect holds, distinct 164
+  expect holds
 }
 
 /// A member in the middle is deleted, and the others keep running.
@@ -164,7 +160,7 @@ model MemberDeleted of GroupDeleted {
   }
   always carriedOut: toSet(1.stops) subset { "address" }
   sometimes deleted: "address" in toSet(1.stops)
-  expect holds, distinct 407
+  expect holds
 }
 
 /// The web server does not stop. Its file system stays mounted, and does not start under the new name.
@@ -172,13 +168,13 @@ model DeletionBlocked of GroupDeleted {
   nodes members { Trials { broken: { taskStop } }, Console { base: grouped(1, ["mount"]) } }
   always carriedOut: no h in 1.own.histories: h.name == "mount"
   sometimes deleted: 1.idle and 1.own.failures != []
-  expect holds, distinct 253
+  expect holds
 }
 
 /// The file system is not unmounted, and so is not mounted under its new name.
 model RenamingBlocked of DeletionBlocked {
   nodes members { Trials { main: "files", broken: { taskStop } } }
-  expect holds, distinct 297
+  expect holds
 }
 
 /// The group depends on a ticket, and does not stop. The site must not report that the ticket is free for another.
@@ -194,5 +190,5 @@ model TicketedGroupDeleted of GroupDeleted {
   within eachOnce: size(1.wishes) == size(toSet(1.wishes)) and first(1.wishes) ?? Grant == Grant
   always carriedOut: true
   sometimes deleted: 1.replica.cluster.cib.resources == [] and 1.vacant != {}
-  expect holds, distinct 11_537
+  expect holds
 }

@@ -21,7 +21,7 @@ use cluster/messages: Cluster, Planned, Reconfigured, RequestAnswered, SubmitReq
 use cluster/peers: isClean, isOnline
 use cluster/properties: SoundPlans, Activated, ActiveOnce, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms, Unplug
+use cluster/models/abstract-ring: DaemonExited, Part, RoomPort, Rooms, Unplug
 use cluster/models/cibs: promotable, sized, value
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
@@ -147,15 +147,13 @@ model DrbdLinkCut of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator LinkLost at members <= 2
     operator Command(wish in { Standby }) at 1 <= 1
   }
   monitors ActiveOnce, NoOutdatedPrimary, SoundPlans
   begins runs: 1.Trials.promoted and forall n in members: n.up and n.idle
   sometimes writes: NoOutdatedPrimary.writers != {}
-  expect holds, distinct 3_732
+  expect holds
 }
 
 /// A node also loses its power, and boots again.
@@ -167,7 +165,7 @@ model DrbdPowerLoss of DrbdLinkCut {
     operator Unplug(node in { 1, 2 }) at room <= 1
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 70_591
+  expect holds
 }
 
 /// The ring is cut too, at any moment, and both nodes race to fence each other.
@@ -178,12 +176,12 @@ model DrbdSplitDuringBan of DrbdLinkCut {
     operator Command(wish in { Standby }) at 1 <= 0
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 7_312
+  expect holds
 }
 
 model DrbdImpatient of DrbdSplitDuringBan {
   nodes members { FencePeerHandler { impatient: true } }
-  expect holds, distinct 7_523
+  expect holds
 }
 
 model DrbdWithoutWaitForAll of DrbdPowerLoss {
@@ -197,5 +195,5 @@ model DrbdWithoutWaitForAll of DrbdPowerLoss {
     }
     operator LinkLost at members <= 0
   }
-  expect holds, distinct 121_458
+  expect holds
 }

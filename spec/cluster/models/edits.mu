@@ -86,5 +86,5 @@ model TwoWriters {
   always staleHadNoEffect: forall n in members: n.verdict == Outdated implies n.id not in n.authors
   always writtenStays: forall n in members: n.verdict == Written implies n.id in n.authors
   sometimes loses: 1.verdict == Outdated and 2.verdict == Written
-  expect holds, distinct 725_636
+  expect holds
 }

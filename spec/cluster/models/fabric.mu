@@ -35,7 +35,7 @@ monitor NoOutdatedInstance {
   }
 }
 
-model FabricRules of ControllerRules {
+base model FabricRules of ControllerRules {
   nodes members: 2 of Controlled {
     RoomPort { room: 3, quorum: 1, all: 2, isolates: true, topology: storageSwitch },
     Controller { initial: requiringUnfencing(sized(2)) },
@@ -77,8 +77,8 @@ fn withFreeAddress(inout given: Cluster) {
   given.cib.resources := append(given.cib.resources, given.cib.resources[0] with { name: "address" })
 }
 
-/// The same while the operator makes the resource unmanaged. A lone node fences its peer, which makes the gate forget the newer
-/// instance, and then unfences itself to start another resource.
+/// The same while the operator makes the resource unmanaged. Each lone node unfences itself to start another resource, although its
+/// instance has not stopped.
 model FabricPairUnmanaged of FabricPairTwice {
   nodes members {
     Controller { initial: requiringUnfencing(withFreeAddress(sized(2))) },

@@ -81,7 +81,7 @@ model PlanFails of ClusterGuarantees {
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption
   sometimes fails: 2.planFailed and 1.Trials.active
-  expect holds, distinct 60
+  expect holds
 }
 
 /// The monitor still finds a failure, which is recovered once the change is undone.
@@ -93,7 +93,7 @@ model FailedPlanUndone of PlanFails {
   }
   sometimes monitored: 1.planFailed and 1.own.failures != []
   always eventually recovers: 2.toggles == 1 or 1.idle and 2.idle and size(ActiveOnce.active) == 1
-  expect holds, distinct 3_214
+  expect holds
 }
 
 /// One new ring settles that a single member cannot plan.
@@ -107,7 +107,7 @@ model PlanFailsOnOne of PlanFails {
   always ringStays: forall o in room: o.highest <= 5
   sometimes waits: 1.unableToPlan == { 2 } and not 1.planFailed
   always eventually resumes: 2.planFailed or 1.idle and 2.idle
-  expect holds, distinct 75_469
+  expect holds
 }
 
 /// One member abandons a plan, and may have to act before it tries another. Nothing is disturbed, and all members plan again.
@@ -127,7 +127,7 @@ model PlanAbandonedOnOne of ClusterGuarantees {
   always admitsPause: 2.abandonedFor != None and 2.delayedPlan == NoDelayedPlan implies 2.planFailed
   sometimes waits: 1.unableToPlan == { 2 }
   always eventually resumes: 1.idle and 2.idle
-  expect holds, distinct 4_485
+  expect holds
 }
 
 /// A runtime that repeats a step after an abandoned plan, and finds that this step has ended the pause and wants a plan again.
@@ -163,7 +163,7 @@ model PlanAbandonedTwice of ClusterGuarantees {
   sometimes repeats: 1.abandonments == 2 and not 1.hasResumed
   always pauseHolds: 1.abandonments == 2 and not 1.hasResumed implies 1.abandonedFor == Some(HungPlan)
   always eventually resumes: 1.idle and not 1.planFailed
-  expect holds, distinct 27
+  expect holds
 }
 
 /// A node stops its resource, and leaves cleanly.
@@ -176,7 +176,7 @@ model ShutdownWithoutPlan of PlanFails {
   always releasedWhenStopped: 1.released implies not 1.Trials.active
   always notFenced: 2.Controller.fencing == {}
   leadsTo leaves: 1.up and 1.wishes != [] ~> not 1.up
-  expect holds, distinct 1_634
+  expect holds
 }
 
 /// Neither half of the pair has quorum.
@@ -186,7 +186,7 @@ model QuorumLostWithoutPlan of PlanFails {
     operator Part(alone in { 1 }) at room <= 1
   }
   leadsTo stops: not 1.Controller.quorate ~> ActiveOnce.active == {}
-  expect holds, distinct 1_848
+  expect holds
 }
 
 /// A lease expires on a single node.
@@ -203,7 +203,7 @@ model LeaseWithoutPlan of ClusterGuarantees {
   }
   monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption
   sometimes fails: 1.planFailed and ActiveOnce.active != {}
-  expect holds, distinct 160
+  expect holds
 }
 
 /// The daemon may restart, and then has to find the resource.
@@ -214,7 +214,7 @@ model LeaseEndsWithoutPlan of LeaseWithoutPlan {
     operator Kill at { 1 } <= 1
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  expect holds, distinct 1_419
+  expect holds
 }
 
 /// The stop fails, so the node is fenced.
@@ -224,7 +224,7 @@ model StopFailsWithoutPlan of LeaseWithoutPlan {
     gone after DaemonExited
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  expect holds, distinct 178
+  expect holds
 }
 
 fn demotingAtLoss(inout given: Cluster) {
@@ -240,13 +240,13 @@ model DemotesWithoutPlan of LeaseWithoutPlan {
   always ordered: "address" in 1.services implies 1.Trials.promoted
   leadsTo demotes: 1.Trials.promoted ~> not 1.Trials.promoted
   sometimes served: 1.planFailed and "address" in 1.services
-  expect holds, distinct 206
+  expect holds
 }
 
 /// The demotion fails, so the instance is stopped.
 model DemotionFailsWithoutPlan of DemotesWithoutPlan {
   nodes members { Trials { broken: { taskDemote } } }
-  expect holds, distinct 278
+  expect holds
 }
 
 /// A site without the ticket stops an unpromoted instance. `loss-policy=fence` does not apply to that.
@@ -264,5 +264,5 @@ model PassiveSiteWithoutPlan of ClusterGuarantees {
   }
   monitors ActiveOnce
   always notFenced: 1.Controller.fencing == {}
-  expect holds, distinct 121
+  expect holds
 }

@@ -155,7 +155,7 @@ model FencersOverlapThrice {
   within timely: not Wiring.overdue
   sometimes waits: exists n in nodes: n.postponed != {}
   sometimes withholds: exists n in nodes: n.queried != {}
-  expect holds, distinct 50_502
+  expect holds
 }
 
 /// A fenced node is reconnected only by an unfencing that is requested afterwards.
@@ -179,7 +179,7 @@ model UnfencingOverlaps of FencersOverlapThrice {
     operator Demand(action in { "on", "reboot" }) at { 3 } <= 2
   }
   monitors Wiring, Confinement
-  expect holds, distinct 7_987
+  expect holds
 }
 
 /// The calls and the result of one request.
@@ -211,7 +211,7 @@ model Unfencing {
         == { "left" } - 3.unusable + { "right" for n in nodes where "right" not in n.unusable }
   always succeeds: OneRequest.result == Some(false) implies OneRequest.callers == {}
   sometimes shared: OneRequest.callers == { "left": 3, "right": 2 }
-  expect holds, distinct 748
+  expect holds
 }
 
 /// A reboot through two power supplies, under any bans of their switches, leaves neither of them off.
@@ -225,5 +225,5 @@ model SplitReboot {
   monitors Wiring, OneRequest
   always restored: (OneRequest.result == Some(true) and forall n in nodes: n.attempts == {}) implies Wiring.off == {}
   sometimes shared: Wiring.off == {} and OneRequest.callers == { "left": 1, "right": 2 }
-  expect holds, distinct 974
+  expect holds
 }

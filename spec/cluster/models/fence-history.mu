@@ -50,7 +50,7 @@ model FenceHistories {
   always sameHistory: forall a, b in alive: b.id in a.view implies a.events == b.events
   always bounded: forall n in alive: size(n.events) <= 2
   sometimes full: forall n in nodes: size(n.events) == 2
-  expect holds, distinct 3_698
+  expect holds
 }
 
 /// The target of an operator's request goes for good, and no member fences it.
@@ -63,5 +63,5 @@ model FencingOrderDropped {
   }
   sometimes waits: 3 in 1.awaited and 3 not in 1.view
   leadsTo answered: 3 in 1.awaited and 3 not in 1.view ~> 3 not in 1.awaited
-  expect holds, distinct 10
+  expect holds
 }

@@ -109,7 +109,7 @@ model FencerLevels {
   sometimes afterRejoining: 1.believed and not 1.away
   sometimes bySupplies: 1.believed and 1.called == "right" and 1.off == {}
   sometimes staysOff: 1.believed and 1.off == { "left", "right" }
-  expect holds, distinct 1_211
+  expect holds
 }
 
 /// A device that waits for its delay before it acts.
@@ -135,7 +135,7 @@ model FencerDelayed {
   always sparesMember: not 1.away and 1.aboutToReboot implies not 1.worked
   always reallyFenced: 1.believed implies 1.dead
   sometimes spared: 1.revoked
-  expect holds, distinct 32
+  expect holds
 }
 
 // ---------------------------------------------------------------- two fencers of one target
@@ -197,7 +197,7 @@ model FencersOverlap {
   }
   monitors FencedIsOff
   sometimes bothFence: forall n in fencers: n.attempts != {}
-  expect holds, distinct 2_485
+  expect holds
 }
 
 // ---------------------------------------------------------------- the abilities of devices
@@ -272,5 +272,5 @@ model FencerAbilities {
   }
   monitors FencedIsOff
   sometimes restoresSupply: FencedIsOff.confined == { 2 } and size(1.level) == 3 and "supply" not in 1.closed
-  expect holds, distinct 2_736
+  expect holds
 }

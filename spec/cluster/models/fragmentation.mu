@@ -40,5 +40,5 @@ model WordsInParts {
   }
   always neverMixed: no n in nodes: n.garbled
   always allArrive: forall n in nodes: n.heard == n.together and n.begun == {}
-  expect holds, distinct 63
+  expect holds
 }

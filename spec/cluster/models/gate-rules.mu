@@ -388,5 +388,5 @@ model GateRules {
     operator AskGate at any node <= 1
   }
   always asSpecified: 1.wrong ?? {} == {}
-  expect holds, distinct 2
+  expect holds
 }

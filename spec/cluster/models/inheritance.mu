@@ -147,7 +147,7 @@ model SickDiskRestarts {
   always stateIsComplete: 1.trustsState implies 1.wasSaved
   sometimes provesReset: 1.believesReset
   sometimes trustsOrderlyEnd: 1.starts > 1 and 1.trustsState
-  expect holds, distinct 17_178
+  expect holds
 }
 
 /// Any file is lost, and any is older. Only a machine that was left with nothing active may pass for reset. An older state is noticed
@@ -162,5 +162,5 @@ model DamagedRecords of SickDiskRestarts {
   always resetIsReal: 1.believesReset implies 1.wasReset or not 1.wasActive
   always stateIsComplete: 1.trustsState implies 1.wasSaved or 1.wasReplaced
   always noticesOlderState: 1.wasReplaced and 1.hasMark implies not 1.trustsState
-  expect holds, distinct 43_952
+  expect holds
 }

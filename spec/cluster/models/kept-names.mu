@@ -37,7 +37,7 @@ model KeptNameUnlisted {
   }
   monitors StoredNames, SoundPlans
   sometimes fenced: StoredNames.fenced
-  expect holds, distinct 3
+  expect holds
 }
 
 /// All nodes are upgraded at once, and node 3 has lost its folder.
@@ -61,7 +61,7 @@ model UpgradeAtOnce {
   }
   monitors StoredNames, SoundPlans
   sometimes learned: 3.keptNames != {}
-  expect holds, distinct 301
+  expect holds
 }
 
 /// Node 3 joins without a folder, and the operator then puts the kept name into each file.
@@ -82,5 +82,5 @@ model KeptNameListed {
   }
   monitors StoredNames, SoundPlans
   sometimes agreed: forall n in nodes: n.listed[3] == "y" and n.keptNames == {}
-  expect holds, distinct 17
+  expect holds
 }

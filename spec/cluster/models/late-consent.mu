@@ -96,7 +96,7 @@ model ConsentLateMessages {
   monitors Wiring, Confinement, FreshConsent
   within timely: not Wiring.overdue
   sometimes late: exists n in nodes: n.outdated > 0 and n.held[0] is SwitchOnConsent(_, _)
-  expect holds, distinct 109_320
+  expect holds
 }
 
 /// A daemon is killed, and its successor calls `on` for the same target while the earlier call is in flight.
@@ -109,7 +109,7 @@ model ConsentKilled of ConsentLateMessages {
     operator Demand(action in { "on", "reboot" }) at { 3 } <= 3
   }
   sometimes late: Wiring.orphans meets Wiring.calling
-  expect holds, distinct 23_329
+  expect holds
 }
 
 /// All daemons that have consented to a call may be killed, or be in another partition.
@@ -118,7 +118,7 @@ model ConsentWitnessesKilled of ConsentKilled {
     partitions <= 1
     operator Demand(action in { "on", "reboot" }) at { 3 } <= 2
   }
-  expect holds, distinct 94_895
+  expect holds
 }
 
 /// Late multicasts together with a kill.
@@ -127,7 +127,7 @@ model ConsentLateAndKilled of ConsentKilled {
     operator HoldMulticasts at any node <= 1
     operator Demand(action in { "on", "reboot" }) at { 3 } <= 2
   }
-  expect holds, distinct 840_201
+  expect holds
 }
 
 /// A call of `on` takes effect after its timeout, which the guarantees exclude.

@@ -21,7 +21,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 2_307
+  expect holds
 }
 
 /// The stop after a lost ticket does not wait for an unrelated action.
@@ -36,7 +36,7 @@ model LeaseBesideStuck of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 350
+  expect holds
 }
 
 /// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
@@ -51,7 +51,7 @@ model LeaseDeadman of LeaseBesideStuck {
     operator Command(wish in { Lease, Replace }) at { 1 } <= 2
   }
 
-  expect holds, distinct 291
+  expect holds
 }
 
 /// An instance whose demotion has failed may still be promoted. If its ticket expires before the stop has ended, its node is fenced.
@@ -68,7 +68,7 @@ model LeaseFailedDemotion of ClusterGuarantees {
   }
   always deadman: 1.up and 1.Trials.promoted and 1.replica.cluster.cib.tickets == {} implies 1.Controller.fencing != {}
   sometimes fenced: 1.up and 1.Trials.promoted and 1.Controller.fencing != {}
-  expect holds, distinct 274
+  expect holds
 }
 
 /// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.
@@ -87,7 +87,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
   assume within inTurn
-  expect holds, distinct 33_471
+  expect holds
 }
 
 /// A grant is not restored from disk.
@@ -104,7 +104,7 @@ model GrantAfterReboot of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds, distinct 139
+  expect holds
 }
 
 /// A site reports a revoked ticket as vacant only when its resources have stopped, even if a stop fails or a daemon dies.
@@ -126,7 +126,7 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 85_020
+  expect holds
 }
 
 /// The only daemon of a site restarts while another node is absent. The stop for the ticket does not wait for the startup timeout.
@@ -147,7 +147,7 @@ model LeaseAtStartup of ClusterGuarantees {
       implies 1.underWay or 1 in keys(1.Controller.fencing)
   always fencesLater: 1.awaitingNodes implies 2 not in keys(1.Controller.fencing)
   sometimes waits: 1.up and 1.awaitingNodes and 1.active
-  expect holds, distinct 233
+  expect holds
 }
 
 /// The only node of a site cannot fence itself, so it stops the resource, even beside an action that never ends.
@@ -157,7 +157,7 @@ model DeadManUnfenceable of LeaseBesideStuck {
     Controller { initial: ticketed(sized(1), "fence") },
     Console { base: withStuck(ticketed(sized(1), "fence")) }
   }
-  expect holds, distinct 524
+  expect holds
 }
 
 /// The stop fails too. It is not repeated, and the fencing is still wanted.
@@ -165,7 +165,7 @@ model DeadManStopFails of DeadManUnfenceable {
   nodes members { Trials { broken: { taskStop } } }
   leadsTo stops: 1.Trials.hasFailed ~> 1.doing == None
   always keepsFencing: 1.active and 1.replica.cluster.cib.tickets == {} implies 1 in 1.Controller.fencing
-  expect holds, distinct 506
+  expect holds
 }
 
 /// Neither node of a pair can be fenced, and either may be lost. The primary of a clone with notifications is demoted all the same.
@@ -182,5 +182,5 @@ model DeadManBesideLostNode of ClusterGuarantees {
     operator Unplug(node in { 1, 2 }) at room <= 1
   }
   leadsTo stops for n in members: n.up and n.Trials.promoted ~> not n.up or not n.Trials.promoted
-  expect holds, distinct 6_292
+  expect holds
 }

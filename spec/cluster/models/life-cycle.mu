@@ -326,7 +326,7 @@ model OldExports {
   }
   monitors Machines, Folders, SoundPlans
   sometimes recovered: Machines.running == { "a" } and not 3.up
-  expect holds, distinct 60
+  expect holds
 }
 
 /// The stored CIB disagrees with the nodelist, and the nodes start one by one.
@@ -337,12 +337,12 @@ model StoredOtherIds of OldExports {
     restarts
     operator LoadExport(export in { Current }) at { 1 } <= 0
   }
-  expect holds, distinct 292
+  expect holds
 }
 model StoredOldName of StoredOtherIds {
   nodes old { Installation { export: OldName } }
   nodes third { Installation { export: OldName } }
-  expect holds, distinct 292
+  expect holds
 }
 
 /// Node 3 is lost, and returns as another machine or under another name, before or after its fencing.
@@ -359,7 +359,7 @@ model Overhauls of OldExports {
     3 in Machines.serving or 3.planned == None and 1.version == 0 and (1.up or not 2.up) and (2.up or not 3.up)
   sometimes refused: Machines.turnedAway
   sometimes admitted: Machines.running == { "z" }
-  expect holds, distinct 225
+  expect holds
 }
 
 /// All daemons end while node 3 has the resource, and its id is given to a new machine before they start again.
@@ -379,7 +379,7 @@ model ReplacedWhileDown of OldExports {
   }
   within fewRings: forall n in alive: n.highest <= 8
   sometimes refused: Machines.turnedAway and 1.version == 1 and 2.version == 1
-  expect holds, distinct 567
+  expect holds
 }
 
 /// With a dynamic nodelist, node 3 is removed, and its id is given to a new machine.
@@ -391,7 +391,7 @@ model ReusedId of Overhauls {
     operator ReloadFile(reuses in { true, false }) at { 1 } <= 2
   }
   sometimes removed: 3 not in 1.replica.cluster.hosts
-  expect holds, distinct 409
+  expect holds
 }
 
 /// Node 3 stops in maintenance mode, and is removed while its resource still runs.
@@ -411,7 +411,7 @@ model RemovedInMaintenance {
   }
   monitors Machines, SoundPlans
   sometimes removed: 3 not in 1.replica.cluster.hosts and Machines.running == { "a" }
-  expect holds, distinct 74
+  expect holds
 }
 
 /// The nodes start in any order, and node 3 has the folder of another cluster, with a later ring.
@@ -422,17 +422,17 @@ model ForeignJoiner of OldExports {
     operator LoadExport(export in { Current }) at { 1 } <= 0
   }
   sometimes setAside: size(3.discarded) == 1 and Machines.running == { "c" }
-  expect holds, distinct 280
+  expect holds
 }
 model TwinJoiner of ForeignJoiner {
   nodes third { Installation { first: Some(TwinFolder) } }
   sometimes undecided: 1.wantsCib
-  expect holds, distinct 200
+  expect holds
 }
 /// A folder that has moved does not win either if other members cannot introduce themselves.
 model ForeignJoinerUnlisted of ForeignJoiner {
   nodes old { Installation { listsItself: false } }
-  expect holds, distinct 350
+  expect holds
 }
 
 /// The other two nodes have damaged folders. Nothing runs until the operator supplies a CIB.
@@ -441,7 +441,7 @@ model DamagedFolders of ForeignJoiner {
   world {
     operator LoadExport(export in { Current }) at { 1 } <= 1
   }
-  expect holds, distinct 311
+  expect holds
 }
 
 monitor Supplied {
@@ -458,7 +458,7 @@ model SuppliedWithoutNode of ForeignJoiner {
   }
   monitors Machines, Folders, Supplied, SoundPlans
   sometimes setAside: size(3.discarded) == 1
-  expect holds, distinct 319
+  expect holds
 }
 
 /// All nodes have got a new key during a shutdown, and keep their CIB.
@@ -467,7 +467,7 @@ model RekeyedCluster of ForeignJoiner {
   nodes third { Installation { first: Some(Rekeyed) } }
   sometimes setAside: true
   always adopted: forall n in alive: n.discarded == [] and (size(alive) == 1 or not n.wantsCib)
-  expect holds, distinct 176
+  expect holds
 }
 
 /// Node 3 hangs with the resource. The others are installed again, with a dynamic nodelist and a first CIB that lacks node 3.
@@ -492,5 +492,5 @@ model RebuiltCluster {
   monitors Machines, SoundPlans
   within fewRings: forall n in nodes: n.highest <= 8
   sometimes rebuilt: Machines.running == { "a" } and 1.replica.cluster.source == "first"
-  expect holds, distinct 435
+  expect holds
 }

@@ -14,7 +14,7 @@ use cluster/outcomes: AgentResult, Job
 use cluster/replication: Replicator
 use cluster/models/cibs: set, sized, trial, value, preferring, withAddressAfter
 use cluster/models/world: FragileDisk, Console, Command, OperatorRequest
-use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Overhear, Kill, Ordered
+use cluster/models/abstract-ring: Room, RoomPort, DaemonExited, Part, Overhear, Kill, Ordered
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use policy/state: started
 use cluster/models/agents: Fail, labelIn
@@ -162,8 +162,6 @@ model Migration of ControllerRules {
   }
   nodes room: 1 of GuestRoom
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Command(wish in { Standby }) at 1 <= 1
   }
   monitors SoundPlans
@@ -176,7 +174,7 @@ model Migration of ControllerRules {
         implies forall m in o.guests: suspects(n, m, { "web": started })
   always once: forall o in room: size(o.guests) <= 1 and not o.overlooked
   sometimes live: (forall o in room: o.guests == { 2 } and o.starts == 1) and forall n in members: n.steps == {}
-  expect holds, distinct 1_100
+  expect holds
 }
 
 /// The source is cut off at any point, and continues until it is fenced.
@@ -186,7 +184,7 @@ model MigrationSourceLost of Migration {
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 104_608
+  expect holds
 }
 
 model MigrationTargetLost of Migration {
@@ -194,7 +192,7 @@ model MigrationTargetLost of Migration {
     gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds, distinct 55_652
+  expect holds
 }
 
 /// A half of the migration reports a failure.
@@ -203,7 +201,7 @@ model MigrationFails of Migration {
     operator Fail at room <= 1
   }
   sometimes recovers: forall o in room: o.guests != {} and o.starts == 2
-  expect holds, distinct 8_024
+  expect holds
 }
 
 /// The ring breaks when only the source has seen the target's `expect` end. It begins a migration that no other node knows of.
@@ -213,7 +211,7 @@ model MigrationUnseen of Migration {
     operator Overhear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds, distinct 102_292
+  expect holds
 }
 
 /// The guest's parameters change at any point of a migration that may fail. Only the old ones find it on the target.
@@ -226,7 +224,7 @@ model MigrationRedefined of Migration {
   }
   always changeApplied:
     (forall n in members: n.up and n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 1_966_155
+  expect holds
 }
 
 /// The source is also cut off, so that the target may have to find the guest by a probe.
@@ -238,7 +236,7 @@ model MigrationRedefinedSourceLost of MigrationRedefined {
   }
   always changeApplied:
     (forall n in members: not n.up or n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 2_615_962
+  expect holds
 }
 
 /// The parameters change after a migration that only the source knows of, so only a repeated probe can find the guest.
@@ -249,7 +247,7 @@ model MigrationRedefinedUnseen of MigrationRedefinedSourceLost {
     timers early <= 1
   }
   within changedLater: 3.wishes == [] or 3.Controller.members == { 2, 3 }
-  expect holds, distinct 425_413
+  expect holds
 }
 
 /// The guest, and an address that is ordered after it. Both start on node 1.
@@ -270,7 +268,7 @@ model MigrationReloads of Migration {
   }
   always changeApplied: (forall n in members: n.idle and n.configured != "") implies forall o in room: o.reloaded
   always addressMigrates: not 2.startedAddress
-  expect holds, distinct 253
+  expect holds
 }
 
 /// A second change aborts the transition at any point, also before the guest is stopped on the source.
@@ -279,7 +277,7 @@ model MigrationReloadsAborted of MigrationReloads {
     operator Command(wish in { Redefine }) at 2 <= 2
   }
   always addressMigrates: true
-  expect holds, distinct 5_401
+  expect holds
 }
 
 /// The guest is moved on at any point of its migration. It is never started again.
@@ -290,7 +288,7 @@ model MigrationMovedOn of Migration {
   }
   always staysLive: forall o in room: o.starts == 1
   sometimes live: forall o in room: o.guests == { 3 } and o.starts == 1
-  expect holds, distinct 83_739
+  expect holds
 }
 
 /// The guest has another agent, and node 1 is in standby.
@@ -313,7 +311,7 @@ model MigrationNewAgent of Migration {
   }
   always changeApplied: forall o in room: o.guests == { 2 } implies o.starts == 2
   sometimes live: forall o in room: o.guests == { 2 }
-  expect holds, distinct 11_036
+  expect holds
 }
 
 /// The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
@@ -340,7 +338,7 @@ model MigrationOfClone of Migration {
   always undisturbed: forall o in room: o.guests != {}
   sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
   always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
-  expect holds, distinct 13_953
+  expect holds
 }
 
 /// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
@@ -357,7 +355,7 @@ model MigrationOfCloneProbed of MigrationOfClone {
     operator Kill at 1 <= 1
   }
   always undisturbed: true
-  expect holds, distinct 127_326
+  expect holds
 }
 
 /// The guest is deleted from the CIB and configured again, while its lost node has yet to be fenced. It stays in doubt meanwhile.
@@ -373,5 +371,5 @@ model MigrationDeletedAndRestored of Migration {
   within changedLater:
     2.Controller.members == { 2, 3 } or 3.wishes == [] and 2.replica.cluster.cib.resources == sized(3).cib.resources
   sometimes live: forall o in room: o.guests != {} and o.starts == 2
-  expect holds, distinct 330_575
+  expect holds
 }

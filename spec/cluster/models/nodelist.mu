@@ -194,7 +194,7 @@ model NodelistEdits of NodelistRules {
   sometimes removed: NodelistLaws.removals
   sometimes addedAgain: NodelistLaws.removals and forall n in nodes: 3 in keys(n.replica.cluster.hosts)
   sometimes mismatch: get(1.obstacles, 3) == Some(Mismatch)
-  expect holds, distinct 446
+  expect holds
 }
 
 /// Nodes start one by one; node 3 dies, and comes back with the file that it had at first.
@@ -207,7 +207,7 @@ model NodelistRestarts of NodelistRules {
     operator Edited(edit in { Newer }) at { 1 } <= 1
   }
   sometimes keptOut: NodelistLaws.removals and get(1.obstacles, 3) == Some(Unlisted)
-  expect holds, distinct 1_154
+  expect holds
 }
 
 model NodelistOff of NodelistRules {
@@ -225,5 +225,5 @@ model NodelistOff of NodelistRules {
     operator Edited(edit in { With, Newer }) at { 1 } <= 2
   }
   monitors Silence, NoFailedPlan
-  expect holds, distinct 210
+  expect holds
 }

@@ -40,7 +40,7 @@ model CleanupOfClone of ClusterGuarantees {
     operator Command(wish in { Cleanup, Standby }) at { 1 } <= 2
   }
   sometimes moves: "address" in 2.services
-  expect holds, distinct 3_305
+  expect holds
 }
 
 /// Counts the notifications since the last start, stop, promotion or demotion. More than a graph has show that it is being repeated.
@@ -71,7 +71,7 @@ model UnfencingInCycle of ClusterGuarantees {
   }
   monitors ActiveOnce, NoEndlessNotifying, SoundPlans
   sometimes serves: 1.idle and "address" in 1.services
-  expect holds, distinct 2_008_474
+  expect holds
 }
 
 /// An unmanaged resource is stopped and started by hand, and is then managed again.
@@ -87,7 +87,7 @@ model StartedByHand of ClusterGuarantees {
     operator Recover at members <= 1
   }
   sometimes keepsRunning: 1.idle and 1.active and 1.own.failures != [] and Resume in 1.acknowledged
-  expect holds, distinct 2_692
+  expect holds
 }
 
 /// The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.
@@ -117,7 +117,7 @@ model StartedByHandAfterCleanup of StartedByHand {
     operator Recover at members <= 1
   }
   monitors ActiveOnce, NoNeedlessDisruption, NoSecondStart, SoundPlans
-  expect holds, distinct 36_876
+  expect holds
 }
 
 /// The parameters change in maintenance mode, and are changed back.
@@ -127,7 +127,7 @@ model ChangedBack of ClusterGuarantees {
     operator Command(wish in { Maintain, RedefineInMaintenance, Restore }) at members <= 3
   }
   sometimes restored: 1.idle and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds, distinct 1_026
+  expect holds
 }
 
 /// Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
@@ -159,7 +159,7 @@ model FailureChangedBack of ClusterGuarantees {
   always keepsFailure:
     FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
   sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds, distinct 2_823
+  expect holds
 }
 
 /// A stop interrupts the monitor that is about to report a failure.
@@ -176,7 +176,7 @@ model FailsBeforeStop of ClusterGuarantees {
   }
   always countsFailure: 1.idle and 1.foundDead implies 1.own.failures != []
   sometimes fails: 1.foundDead
-  expect holds, distinct 240
+  expect holds
 }
 
 /// `web` is stopped only if it has failed since its start. `NoNeedlessDisruption` accepts the record of any failure that really happened.
@@ -207,7 +207,7 @@ model DemotedAfterRecovery of ClusterGuarantees {
   }
   monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce, SoundPlans
   sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == taskDemote
-  expect holds, distinct 4_621
+  expect holds
 }
 
 /// The monitor is cancelled for a demotion, which still waits for the address to stop.
@@ -219,7 +219,7 @@ model FailsBeforeDemotion of FailsBeforeStop {
     Console { base: unpromoted(monitoredByRole(database(1))) }
   }
   world { timers early <= 1 }
-  expect holds, distinct 1_439
+  expect holds
 }
 
 /// `clone-max` is lowered to 1, and the remaining instance moves to the node of the promoted one.
@@ -235,7 +235,7 @@ model FewerInstances of ClusterGuarantees {
   }
   always hasPrimary: (forall n in members: n.idle) and not 1.active implies 2.Trials.promoted
   sometimes shrinks: 1.idle and not 1.active
-  expect holds, distinct 181
+  expect holds
 }
 
 /// One node is in standby, and the other reboots. Its instance is promoted although its score counts only after its probe.
@@ -254,7 +254,7 @@ model PromotedAfterProbe of ClusterGuarantees {
   always hasPrimary:
     (forall n in members: n.up and n.idle) and 2.Trials.active implies 1.Trials.promoted or 2.Trials.promoted
   sometimes returns: 2.up and 2.Trials.promoted and 2.Trials.boot == 1
-  expect holds, distinct 15_150
+  expect holds
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.
@@ -266,7 +266,7 @@ model FencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   within rings: forall o in room: o.highest <= 7
-  expect holds, distinct 35_373
+  expect holds
 }
 
 /// The device answers late. Meanwhile the rebooted node rejoins, and loses its daemon again.
@@ -282,7 +282,7 @@ model PairFencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 2
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 10_398
+  expect holds
 }
 
 stack Previewing = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Records,
@@ -307,7 +307,7 @@ model DryRuns of ClusterGuarantees {
   always allAsPredicted:
     (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
   sometimes predicts: DryRunHolds.outstanding != {}
-  expect holds, distinct 13_207
+  expect holds
 }
 
 /// A promotable clone with one instance, whose first node has the highest promotion score.
@@ -334,7 +334,6 @@ model DryRunOfCleanup of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
-    timers early <= 0
     operator Preview(wish in { CleanupHere }) at { 1 } <= 1
   }
   monitors ActiveOnce, DryRunHolds, SoundPlans
@@ -346,5 +345,5 @@ model DryRunOfCleanup of ControllerRules {
   always allAsPredicted: 1.idle and 2.idle and not 1.unanswered implies DryRunHolds.outstanding == {}
   always staysPromoted: 2.Trials.promoted
   sometimes cleaned: DryRunHolds.predicted != None and 1.idle and 1.own.failures == []
-  expect holds, distinct 26
+  expect holds
 }

@@ -11,7 +11,7 @@ use cluster/messages: Cluster, Announce, RunAgent, SettlingRequested, SubmitRequ
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone
+use cluster/models/abstract-ring: RoomPort, Rooms
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use cluster/models/agents: Die, Ruin, Trials
 use cluster/models/records: Records
@@ -102,8 +102,6 @@ model RecoveryCounts of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Die at { 1 } <= 3
   }
   monitors Announcements, SoundPlans
@@ -115,7 +113,7 @@ model RecoveryCounts of ControllerRules {
       n.deaths == 1 and "service" in n.expecting implies n.told["service"].left == Some(threshold - 1)
   sometimes movesOn:
     "service" in 2.services and get(1.told, "service") == Some(RecoveryHint(planned: Elsewhere, left: Some(0)))
-  expect holds, distinct 286
+  expect holds
 }
 
 /// A restart of `base` may fail too, and operators interfere. The agent of `service` asks for settling stops.
@@ -128,8 +126,6 @@ model RecoverySettles of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Die at { 1 } <= 3
     operator Ruin at { 1 } <= 1
     operator Forgive at { 1 } <= 1
@@ -150,7 +146,7 @@ model RecoverySettles of ControllerRules {
     exists f in 1.own.failures: f.count >= threshold
     ~> 1.own.failures == [] or "service" in keys(1.told) and 1.told["service"].planned != Local
   sometimes movesOn: "service" in 2.services
-  expect holds, distinct 21_097
+  expect holds
 }
 
 /// Shows the gap without settling stops: `service` is stopped for a restart, the start of `base` fails, and no later action informs the

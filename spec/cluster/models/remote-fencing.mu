@@ -32,7 +32,7 @@ model RemoteFencedOnce of RemoteRules {
   monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess, SoundPlans
   always fencedOnce: DeviceSuccess.calls <= 1
   sometimes returns: exists m in members: 1 in m.turnedAway
-  expect holds, distinct 9_127
+  expect holds
 }
 
 /// Only the fencer sees the grace period end before the ring breaks, so the next ring gives the satellite a new one.
@@ -53,7 +53,7 @@ model RemoteFencedAcrossRings of RemoteRules {
     forall m in members: 1 in m.calling and m.Controller.phase == Acting implies 1 not in m.Controller.online
   sometimes reported: exists m in members: m.earlierCalls != {}
   always eventually recovers: forall m in members: m.calling == {}
-  expect holds, distinct 627_973
+  expect holds
 }
 
 /// An operator fences the satellite, which reconnects during the device call, and is then switched off. Its repeated fencing has no
@@ -75,5 +75,5 @@ model RemoteFencedAgain of RemoteRules {
     (DeviceSuccess.reported and exists m in members: 1 in m.timed)
       implies size(inFlight(Carry)) + size(inFlight(Ordered)) > 0
   sometimes repeated: DeviceSuccess.reported and exists m in members: 1 in m.timed
-  expect holds, distinct 279_333
+  expect holds
 }

@@ -7,7 +7,7 @@ use cluster/messages: Cluster
 use cluster/remote-executor: RemoteExecutor
 use cluster/remote-nodes: RemoteNodes
 use cluster/replication: CibStore, Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone
+use cluster/models/abstract-ring: RoomPort, Rooms
 use cluster/models/cibs: set, value
 use cluster/models/recovery: Announcements, HintLog, grouped
 use cluster/models/remote-world: Adopter, Outpost, Snap, OutpostRules
@@ -40,8 +40,6 @@ model RemoteSettles of OutpostRules {
     Replicator { comparesDigests: false }
   }
   world {
-    links stream, notice Gone
-    timers early <= 0
     schedule {
       run Ruin at 1
       run Die at 1
@@ -54,5 +52,5 @@ model RemoteSettles of OutpostRules {
   fair strong timers
   leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
   sometimes settled: "service" in 3.services and 1.told["service"].planned != Local
-  expect holds, distinct 772
+  expect holds
 }

@@ -17,7 +17,7 @@ model RemotePairSplits of RemoteRules {
   monitors ActiveOnce, OnSatellite, SoundPlans
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.up and m.Controller.members == { m.id } and m.Controller.idle and m.open
-  expect holds, distinct 2_509
+  expect holds
 }
 
 /// The satellite's parent is cut off from two other nodes, and could be quorate alone. The two have no authority until they have fenced it.
@@ -27,5 +27,5 @@ model RemoteRivalMinority of RemotePairSplits {
     operator Part(alone in { 3 }) at room <= 1
   }
   sometimes adopted: exists m in members: m.up and size(m.Controller.members) == 2 and m.Controller.idle and m.open
-  expect holds, distinct 20_874
+  expect holds
 }

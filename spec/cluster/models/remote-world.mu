@@ -181,7 +181,7 @@ stack Adopting = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Replicator,
   RemoteNodes, Records, Inheritance, Controller, Executor, Trials, Console
 stack Outposts = Outpost, Records, Inheritance, RemoteExecutor, Executor, Trials
 
-model OutpostRules of ControllerRules {
+base model OutpostRules of ControllerRules {
   nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 1 of Adopting { RoomPort { room: 2, quorum: 1 }, Controller { initial: withSatellite(1) } }

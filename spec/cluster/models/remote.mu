@@ -5,7 +5,7 @@ use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/remote-executor: ShutDownSatellite
 use cluster/steps: inFlight, taskOf
 use cluster/models/world: Command, OperatorRequest
-use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, LoseToken, Part, Kill
+use cluster/models/abstract-ring: Rooms, DaemonExited, LoseToken, Part, Kill
 use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
   withSatellite, OutpostRules
 
@@ -17,10 +17,6 @@ base model RemoteRules of OutpostRules {
     Controller { initial: withSatellite(2), comparesPlans: false },
     Console { base: withSatellite(2) },
     Replicator { comparesDigests: false }
-  }
-  world {
-    links stream, notice Gone
-    timers early <= 0
   }
   monitors ActiveOnce, FencedIsOff, OnSatellite, SoundPlans
   begins runs: OnSatellite.running and forall m in members: m.up and m.Controller.idle
@@ -49,7 +45,7 @@ model RemoteOrphaned of RemoteRules {
   }
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.id == 4 and m.open and m.Controller.idle
-  expect holds, distinct 6_135
+  expect holds
 }
 
 /// The satellite becomes unreachable, and may return at any time.
@@ -60,7 +56,7 @@ model RemoteLoss of RemoteRules {
     operator Reconnect at satellite <= 1
   }
   sometimes moves: exists m in members: m.Trials.active
-  expect holds, distinct 18_941
+  expect holds
 }
 
 /// The satellite is unreachable when a member dies. That member's resource is banned from the satellite.
@@ -77,7 +73,7 @@ model RemoteUnrelated of RemoteRules {
     4.Controller.inGracePeriod == { 1 }
       and not 4.Controller.aborted
       and exists s in inFlight(4.Controller.steps): taskOf(s) == taskStart
-  expect holds, distinct 50_968
+  expect holds
 }
 
 /// The satellite's connection breaks while a change of parameters restarts the resource.
@@ -88,7 +84,7 @@ model RemoteInFlight of RemoteRules {
   }
   leadsTo restarted: 3.Console.acknowledged != {} ~> OnSatellite.starts == 2
   always unfenced: not OnSatellite.shot
-  expect holds, distinct 13_316
+  expect holds
 }
 
 /// The satellite shuts down cleanly.
@@ -102,7 +98,7 @@ model RemoteLeaves of RemoteRules {
   within inTime: not 1.up or 1.RemoteExecutor.phase == Working or not 1.Trials.active
   sometimes left: not 1.up and exists m in members: m.Trials.active
   assume within inTime
-  expect holds, distinct 131
+  expect holds
 }
 
 /// The satellite's daemon is killed during its shutdown. A stop that is still pending leaves the resource active, so the node is fenced.
@@ -113,7 +109,7 @@ model RemoteDiesLeaving of RemoteRules {
     operator Kill at satellite <= 1
   }
   sometimes fenced: OnSatellite.shot and exists m in members: m.Trials.active
-  expect holds, distinct 1_028
+  expect holds
 }
 
 /// The satellite is fenced and boots, possibly before the device has answered.
@@ -126,7 +122,7 @@ model RemoteReturns of RemoteRules {
   }
   within tenures: forall m in members: m.serial <= 5
   sometimes back: OnSatellite.shot and forall m in members: m.Controller.idle and 1 in m.Controller.online
-  expect holds, distinct 2_996
+  expect holds
 }
 
 /// The same for an operator's request, during which the cluster accepts the satellite again.
@@ -136,7 +132,7 @@ model RemoteReturnsAfterOrder of RemoteReturns {
     operator Command(wish in { FenceFirst }) at 3 <= 1
   }
   sometimes back: OnSatellite.starts == 2
-  expect holds, distinct 7_635
+  expect holds
 }
 
 /// The satellite's daemon is killed and restarts.
@@ -148,7 +144,7 @@ model RemoteRestarts of RemoteRules {
   }
   sometimes found:
     not OnSatellite.stopped and not OnSatellite.shot and forall m in members: m.serial == 3 and m.Controller.idle
-  expect holds, distinct 241_485
+  expect holds
 }
 
 /// Commands and reports of an earlier session arrive late: during a restart of the resource, the connection breaks and a new ring forms.
@@ -162,7 +158,7 @@ model RemoteLateMessages of RemoteInFlight {
     operator LoseToken(node in { 3 }) at room <= 1
   }
   always agreed: true
-  expect holds, distinct 22_133
+  expect holds
 }
 
 /// Either daemon is killed during that restart, and its messages arrive afterwards.
@@ -177,7 +173,7 @@ model RemoteLateAndKilled of RemoteLateMessages {
   fair weak deliver, timers, restarts
   leadsTo restarted: true ~> true
   always unfenced: true
-  expect holds, distinct 158_813
+  expect holds
 }
 
 /// The parent is cut off during that restart, and its commands arrive after another member has adopted the satellite.
@@ -188,5 +184,5 @@ model RemoteFormerParent of RemoteInFlight {
     operator Snap at satellite <= 0
     operator Part(alone in { 3 }) at room <= 1
   }
-  expect holds, distinct 116_099
+  expect holds
 }

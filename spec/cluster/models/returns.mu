@@ -2,7 +2,7 @@
 
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/properties: NoFailedPlan, PoweredOn
-use cluster/models/abstract-ring: DaemonExited, Gone, Part, Rooms
+use cluster/models/abstract-ring: DaemonExited, Part, Rooms
 use cluster/models/cibs: sized
 use cluster/models/world: Controlled
 use cluster/models/rules: ControllerRules
@@ -30,8 +30,6 @@ model CompanionsFenced of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     gone after DaemonExited
     restarts
     operator Part(alone in { 1 }) at room <= 1
@@ -39,5 +37,5 @@ model CompanionsFenced of ControllerRules {
   monitors FencedOnce, NoFailedPlan
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   sometimes oneReturns: 1.idle and 1.replica.cluster.cib.quorate and 1.Controller.members == { 1, 2 } and not 3.up
-  expect holds, distinct 339_941
+  expect holds
 }

@@ -123,7 +123,7 @@ model TotemOrders of TotemOfTwo {
     operator SendOneMessage at members
   }
   sometimes both: forall n in members: n.synced.heard == [2, 1]
-  expect holds, distinct 1_336
+  expect holds
 }
 model TotemCrashes of TotemOfTwo {
   world {
@@ -131,7 +131,7 @@ model TotemCrashes of TotemOfTwo {
     crashes <= 1
   }
   sometimes alone: exists n in members: n.synced.members == { n.id }
-  expect holds, distinct 5_571
+  expect holds
 }
 model TotemSplits of TotemOfTwo {
   world {
@@ -140,7 +140,7 @@ model TotemSplits of TotemOfTwo {
     }
   }
   sometimes apart: forall n in members: n.synced.members == { n.id }
-  expect holds, distinct 36_385
+  expect holds
 }
 /// A message is in flight when the network splits.
 model TotemTears of TotemOfTwo {
@@ -152,7 +152,7 @@ model TotemTears of TotemOfTwo {
   }
   within hops: forall n in members: n.myHop <= 18
   sometimes torn: 1.synced.heard == [1] and 2.synced.members == { 2 }
-  expect holds, distinct 67_613
+  expect holds
 }
 model TotemMerges of TotemOfTwo {
   world {
@@ -168,7 +168,7 @@ model TotemMerges of TotemOfTwo {
       or (forall n in members: n.Evs.phase == Operational and n.Evs.ring.seq == 9)
       or forall n in members: n.Onlooker.ring.seq > 9
   sometimes again: forall n in members: whole(n) and n.Onlooker.ring.seq > 9
-  expect holds, distinct 113_981
+  expect holds
 }
 
 // ---------------------------------------------------------------- the details of a membership change
@@ -177,19 +177,14 @@ model TotemMerges of TotemOfTwo {
 model TotemSynchronises of TotemOfTwo {
   world { crashes <= 1 }
   refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds, distinct 641
+  expect holds
 }
-/// A message that still waits for the token is delivered on the next ring.
+/// A message that still waits for the token is delivered on the next ring, and a lost token brings a new ring of the same members.
 model TotemCarries of TotemCrashes {
   sometimes carries: exists n in members: n.carried
-  refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds, distinct 5_571
-}
-/// A lost token brings a new ring of the same members.
-model TotemRepeats of TotemCrashes {
   sometimes repeats: exists n in members: n.repeated
   refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds, distinct 5_571
+  expect holds
 }
 /// Each node may start on a ring of its own.
 model TotemBoots of TotemOfTwo {
@@ -198,7 +193,7 @@ model TotemBoots of TotemOfTwo {
   within rings: forall n in members: n.highestRingSeq <= 5
   within hops: forall n in members: n.myHop <= 10
   refines room: RoomBoots { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds, distinct 9_446
+  expect holds
 }
 
 // ---------------------------------------------------------------- the contracts of the ring and of quorum, as deployed
@@ -214,7 +209,7 @@ model RoomRevotes of RoomOfTwo {
 model TotemDeployed of TotemCrashes {
   nodes members { Evs { reserve: 64 } }
   refines room: RoomRevotes { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds, distinct 5_571
+  expect holds
 }
 /// A reload takes the quorum away or gives it back, and a member may crash.
 model TotemRevotes of TotemDeployed {
@@ -226,5 +221,5 @@ model TotemRevotes of TotemDeployed {
     }, succeeded in { true }) at { 1 } <= 1
   }
   sometimes disagree: (forall n in members: whole(n)) and 1.synced.quorate != 2.synced.quorate
-  expect holds, distinct 5_730
+  expect holds
 }

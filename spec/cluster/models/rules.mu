@@ -48,7 +48,7 @@ fn suspects(n: Controller, node: Node, held: map<text, int>): bool {
 fn heldOn(m: Trials, o: Room): map<text, int> =
   if m.id in o.off + o.isolated or m.boot != get(o.boots, m.id) ?? 0 or m.unconfirmed > 0 then {} else m.held
 
-model ControllerRules {
+base model ControllerRules {
   nodes members: 2 of Controlled { RoomPort { room: 3, quorum: 1, all: 2 }, Controller { initial: sized(2) } }
   nodes room: 1 of Rooms
   world {

@@ -74,12 +74,12 @@ model SbdInTime {
   }
   always wasReset: 1.countsAsFenced implies 1.isReset
   sometimes counted: 1.countsAsFenced
-  expect holds, distinct 423
+  expect holds
 }
 
 model SbdSlowReads of SbdInTime {
   nodes { ioTimeout: 10 }
-  expect holds, distinct 1_306
+  expect holds
 }
 
 /// A `msgwait` that only just exceeds the watchdog's timeout is too short for a target that has lost its disk.
@@ -152,7 +152,7 @@ model SbdAnnounced {
   always runsSbd: 1.fenceable subset keys(1.running)
   always readsDisk: forall _, daemon in 1.running & 1.fenceable: daemon.disks == onDisk("a")
   sometimes fencesLostNode: not 1.fenceable subset 1.members
-  expect holds, distinct 49_686
+  expect holds
 }
 
 model SbdStoppedUnheard of SbdAnnounced {

@@ -86,14 +86,13 @@ model RevokeBesideRestart of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
-    timers early <= 0
     operator Command(wish in { Revoke }) at 1 <= 1
   }
   monitors SoundPlans
   begins idle: forall n in members: n.up and n.idle
   always comesToRest: forall n in members: size(n.stops) <= 3
   sometimes confirmed: get(1.vacant, "shop") == Some(true) and exists n in members: n.stops != []
-  expect holds, distinct 53
+  expect holds
 }
 
 fn withOtherAgent(inout given: Cluster) { given.cib.resources[0].type := "Other" }
@@ -113,14 +112,13 @@ model NewAgentProbed of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
-    timers early <= 0
     operator Command(wish in { Replace }) at 1 <= 1
   }
   monitors SoundPlans
   begins idle: forall n in members: n.up and n.idle
   always probedFirst: (exists n in members: n.services != {}) implies forall n in members: "Other" in n.probedBy
   sometimes starts: exists n in members: n.services != {}
-  expect holds, distinct 527
+  expect holds
 }
 
 /// `address` may run only where the attribute `up` is set.
@@ -151,14 +149,13 @@ model RestartKeepsAttribute of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
-    timers early <= 0
     operator Command(wish in { Redefine }) at 1 <= 1
   }
   monitors SoundPlans
   begins idle: 1.idle and 1.services == { "web", "address" }
   always undisturbed: "address" not in toSet(1.stops)
   sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.services
-  expect holds, distinct 24
+  expect holds
 }
 
 fn withWebCloned(inout given: Cluster) {
@@ -178,14 +175,13 @@ model CloneRestartKeepsAttributes of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
-    timers early <= 0
     operator Command(wish in { Redefine }) at 1 <= 1
   }
   monitors SoundPlans
   begins idle: forall n in members: n.idle and "web" in n.services
   always undisturbed: no n in members: "address" in toSet(n.stops)
   sometimes restarts: forall n in members: n.idle and n.stops == ["web"] and "web" in n.services
-  expect holds, distinct 752
+  expect holds
 }
 
 /// An operator changes parameters in maintenance mode, restarts the resource by hand, refreshes it, and ends the maintenance.
@@ -200,7 +196,6 @@ model RefreshedAfterRestartByHand of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
-    timers early <= 0
     operator Command(wish in { RedefineInMaintenance, Cleanup, Resume }) at 1 <= 3
   }
   monitors SoundPlans
@@ -210,7 +205,7 @@ model RefreshedAfterRestartByHand of ControllerRules {
       and size(1.wishes) <= size(1.acknowledged) + 1
   always undisturbed: 1.wishes != [RedefineInMaintenance, Cleanup, Resume] or 1.stops == []
   sometimes resumes: 1.idle and size(1.acknowledged) == 3
-  expect holds, distinct 102
+  expect holds
 }
 
 /// A promotable clone without monitors, whose first node has the highest promotion score.
@@ -245,7 +240,7 @@ model PromotionBacksOff of ControllerRules {
   sometimes fails: 1.promotions == 1
   leadsTo pauses: 1.promotions == 1 ~> 1.idle and 1.promotions < 4
   leadsTo succeeds: 1.promotions == 1 ~> 1.promotions == 4
-  expect holds, distinct 100
+  expect holds
 }
 
 /// The same on two nodes. The graph that recovers one instance promotes the other, so no plan leaves the role vacant.

@@ -37,7 +37,7 @@ model OneDiskHangs of SickDiskRules {
   always storedByQuorum:
     (exists n in members: n.verdict == Written) implies size([n for n in members where n.savedCommitted > 0]) >= 2
   always eventually acknowledged: forall n in members: n.baseEpoch == None or n.verdict == Written
-  expect holds, distinct 1_539
+  expect holds
 }
 
 /// At any moment the writer is cut off, and a daemon restarts with whatever its disk has.
@@ -50,7 +50,7 @@ model QuorumOfDisks of SickDiskRules {
     operator Kill at { 2, 3 } <= 1
   }
   sometimes withoutWriter: 1.verdict == Written and 2.up and 2.writable and 2.replicas == { 2, 3 }
-  expect holds, distinct 61_715
+  expect holds
 }
 
 /// The second disk of a pair hangs, and its node reports that at any time.
@@ -65,7 +65,7 @@ model PairWithSickDisk of SickDiskRules {
   always twoCopies: (exists n in members: n.verdict == Written) implies 2.diskCondition != Healthy
   always eventually acknowledged:
     2.diskCondition == Healthy or forall n in members: n.baseEpoch == None or n.verdict == Written
-  expect holds, distinct 651
+  expect holds
 }
 
 /// The disks of two nodes in three fail at any time.
@@ -80,7 +80,7 @@ model TwoDisksFail of SickDiskRules {
   always refusedHadNoEffect: 1.verdict == Refused implies forall n in members: n.authors == []
   sometimes refused: 1.verdict == Refused
   sometimes unconfirmed: 1.verdict == Unconfirmed
-  expect holds, distinct 1_477
+  expect holds
 }
 
 /// The writer's ring ends while its edit is in flight, and the next one has too few disks for it.
@@ -94,7 +94,7 @@ model RepeatedEditFails of SickDiskRules {
   always refusedHadNoEffect: 1.verdict == Refused implies forall n in members: n.authors == []
   sometimes refused: 1.verdict == Refused
   sometimes unconfirmed: 1.verdict == Unconfirmed
-  expect holds, distinct 993
+  expect holds
 }
 
 /// A node is cut off with a change that only its disk has, and that disk is then full for a moment.
@@ -106,7 +106,7 @@ model LoneNodeSaves of SickDiskRules {
     operator DiskChanged(full in { true, false }) at { 1 } <= 2
   }
   always committedWithQuorum: 1.ownCommitState.committed.epoch == 0
-  expect holds, distinct 1_276
+  expect holds
 }
 
 /// Both disks of a pair hang, and neither of two changes is confirmed. A node restarts with the first, and must not undo the second.
@@ -119,7 +119,7 @@ model UsedChangeUndone of SickDiskRules {
     operator Kill at { 2 } <= 1
   }
   monitors NoRevival
-  expect holds, distinct 1_824
+  expect holds
 }
 
 /// The same with three nodes and three changes, of which each restart finds any number.
@@ -132,5 +132,5 @@ model UsedChangesUndone of SickDiskRules {
     operator Kill at { 2, 3 } <= 1
   }
   monitors NoRevival
-  expect holds, distinct 87_245
+  expect holds
 }

@@ -5,7 +5,7 @@ use cluster/progress: indexOf
 use cluster/steps: readySteps
 use cluster/models/cibs: cluster
 use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
-use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Mend
+use cluster/models/abstract-ring: Rooms, DaemonExited, Part, Mend
 use cluster/models/agents: Die, Fail, Break
 use cluster/models/rules: ControllerRules
 
@@ -17,10 +17,6 @@ base model ClusterRules of ControllerRules {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  world {
-    links stream, notice Gone
-    timers early <= 0
-  }
   monitors ActiveOnce, FencedIsOff, ExecutorRules, SoundPlans
   begins runs:
     exists n in members:
@@ -42,7 +38,7 @@ base model ClusterRules of ControllerRules {
 /// One node crashes.
 model ClusterCrash of ClusterRules {
   world { crashes <= 1 }
-  expect holds, distinct 193
+  expect holds
 }
 
 /// One node is cut off, and the others fence it.
@@ -51,7 +47,7 @@ model ClusterPart of ClusterRules {
     gone after DaemonExited
     operator Part(alone in { 1, 2, 3 }) at room <= 1
   }
-  expect holds, distinct 1_952
+  expect holds
 }
 
 /// The partition heals before or while the others fence the node.
@@ -60,7 +56,7 @@ model ClusterMend of ClusterPart {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
-  expect holds, distinct 20_756
+  expect holds
 }
 
 /// The node restarts after it was fenced.
@@ -73,13 +69,13 @@ model ClusterReturn of ClusterPart {
   sometimes back:
     exists n in members:
       n.id == 1 and n.Controller.phase == Acting and n.Controller.members == { 1, 2, 3 } and n.Controller.ring.seq > 5
-  expect holds, distinct 3_031
+  expect holds
 }
 
 /// The node rejoins before the device has reported that it was fenced.
 model ClusterReturnsFirst of ClusterReturn {
   nodes members { RoomPort { slow: true } }
-  expect holds, distinct 3_445
+  expect holds
 }
 
 /// The resource dies, and a monitor detects the failure.
@@ -89,7 +85,7 @@ model ClusterFails of ClusterRules {
     operator Die at members <= 1
   }
   sometimes moves: exists n in members: n.Trials.active and n.own.failures != []
-  expect holds, distinct 136
+  expect holds
 }
 
 /// A node is cut off while its resource has two recurring monitors. A stop does not wait for a monitor, which may hang.
@@ -98,7 +94,7 @@ model ClusterWatched of ClusterPart {
   world {
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 2_940
+  expect holds
 }
 
 /// A stop fails and its node is fenced, or a start fails and another node runs the resource.
@@ -108,7 +104,7 @@ model ClusterFailing of ClusterRules {
     operator Part(alone in { 1 }) at room <= 1
     operator Fail at members <= 1
   }
-  expect holds, distinct 2_662
+  expect holds
 }
 
 /// An acknowledged grant reaches every later quorate ring, even without fencing.
@@ -120,8 +116,6 @@ model ClusterOrders of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
     operator Command(wish in { Grant }) at { 1, 3 } <= 1
@@ -140,7 +134,7 @@ model ClusterOrders of ControllerRules {
         and b.Controller.ring.seq >= a.Controller.ring.seq
         implies "shop" in keys(b.replica.cluster.cib.tickets)
   sometimes grants: forall n in members: "shop" in keys(n.replica.cluster.cib.tickets)
-  expect holds, distinct 744_458
+  expect holds
 }
 
 /// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.
@@ -152,8 +146,6 @@ model ClusterCatchesUp of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
     operator Command(wish in { Lenient }) at { 2 } <= 1
@@ -179,14 +171,14 @@ model ClusterCatchesUp of ControllerRules {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 387_862
+  expect holds
 }
 
 /// Liveness: the resource eventually runs again.
 model ClusterRegains of ClusterReturn {
   fair weak deliver, timers, restarts
   always eventually serves: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 3_031
+  expect holds
 }
 
 /// Without fencing, a node that is cut off still runs the resource when another node starts it.

@@ -79,5 +79,5 @@ model SlowSaves {
     1.verdict == Written implies forall n in members: n.id not in 1.replicas or n.savedCommitted > 0
   sometimes written: 1.verdict == Written and size(1.replicas) == 2
   sometimes unconfirmed: 1.verdict == Unconfirmed
-  expect holds, distinct 24_802
+  expect holds
 }

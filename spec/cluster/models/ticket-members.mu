@@ -55,7 +55,7 @@ model TicketMemberKnown {
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   fair weak deliver
   always eventually knownToAll: 3.rings[1] == 3.rings[2] implies 1.managedTickets == 2.managedTickets
-  expect holds, distinct 54_465
+  expect holds
 }
 
 /// One operator ends a standby while another revokes the ticket.
@@ -77,5 +77,5 @@ model TicketsByHand {
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   always staysRevoked: forall n in members: n.taken implies n.grants == {}
   sometimes granted: 2.grants != {}
-  expect holds, distinct 4_462
+  expect holds
 }

@@ -131,7 +131,7 @@ model BanExpires of DatedBan {
   always notEarly: 1 in placesOf(ActiveOnce.active, web) implies 1.elapsed > 0
   always eventually followsClock: not 1.up or 1.elapsed == 0 or 1.Trials.active
   sometimes movesBack: 1.Trials.active
-  expect holds, distinct 66
+  expect holds
 }
 
 /// The senior may fail at any moment. The ban never comes back for the survivor's slower clock.
@@ -141,7 +141,7 @@ model BanExpiresUnderFaults of BanExpires {
     operator Elapse at members <= 2
     operator Kill at { 1 } <= 1
   }
-  expect holds, distinct 712
+  expect holds
 }
 
 /// The node with the lowest id returns with a clock that is far behind. The time of the node that stayed still counts.
@@ -155,7 +155,7 @@ model WrongClockJoins of DatedBan {
   within rings: forall o in room: o.highest <= 5
   always staysBanned: 1 not in placesOf(ActiveOnce.active, web)
   sometimes rejoins: 1.elapsed < 0 and 1.up and 1.idle and 1.Controller.members == { 1, 2 }
-  expect holds, distinct 633
+  expect holds
 }
 
 // ---------------------------------------------------------------- shutdown locks
@@ -183,7 +183,7 @@ model LockHolds of ClusterGuarantees {
   always staysLocked: placesOf(ActiveOnce.active, web) subset { 1 }
   always eventually returns: 1.Trials.active
   sometimes locked: not 1.up and 2.idle and 2.locks != {} and 2.Controller.members == { 2, 3 }
-  expect holds, distinct 3_138
+  expect holds
 }
 
 /// The node stays down, and the lock expires.
@@ -204,7 +204,7 @@ model LockExpires of ClusterGuarantees {
   always eventually isRead: forall _, lock in 2.locks: 2.shown <= (lock.since ?? 0) + 5
   always eventually runsUnlessLocked: 2.locks != {} or placesOf(ActiveOnce.active, web) != {}
   sometimes takenOver: 2.Trials.active
-  expect holds, distinct 144
+  expect holds
 }
 
 /// The lock also ends when it is refreshed, if the stop fails, or if the node fails during its shutdown.
@@ -214,7 +214,7 @@ model LockEnds of LockExpires {
     operator Fail at { 1 } <= 1
     operator Kill at { 1 } <= 1
   }
-  expect holds, distinct 18_484
+  expect holds
 }
 
 // ---------------------------------------------------------------- failure-timeout
@@ -238,14 +238,14 @@ model FailureExpires of ClusterGuarantees {
   always notEarly: 1.hasFailed and 1.Trials.active and 1.elapsed == 0 implies 1.own.failures != []
   always eventually expires: 1.elapsed == 0 or 1.own.failures == []
   sometimes forgiven: 1.hasFailed and 1.Trials.active and 1.idle and 1.own.failures == []
-  expect holds, distinct 63
+  expect holds
 }
 
 /// The results of node 2 are dated a day ahead. The failure on node 1, the senior, expires on time.
 model JuniorClockAhead of FailureExpires {
   nodes members { Trials { ahead: { 2 } } }
   always seniorsTime: 1.replica.cluster.cib.now <= 1.shown
-  expect holds, distinct 63
+  expect holds
 }
 
 /// The senior's clock is a day ahead for a while. Once it is corrected, the failure on node 2 has its own date again.
@@ -267,7 +267,7 @@ model SeniorClockAhead of ClusterGuarantees {
   }
   sometimes postdated: 1.postdated != {}
   always eventually ownDate: 1.isAhead or forall f in 1.replica.cluster.cib.nodes[1].failures: f.last == Some(1_000)
-  expect holds, distinct 1_191
+  expect holds
 }
 
 /// A monitor and a stop may fail. Node 1 then acts again only if a periodic tick has let their failures expire.
@@ -307,5 +307,5 @@ model ExpiryDuringFencing of ClusterGuarantees {
   monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RepeatedFailures, SoundPlans
   leadsTo fences: 2.Controller.fencing != {} ~> 2.Trials.active
   sometimes takenOver: 2.Trials.active
-  expect holds, distinct 3_096
+  expect holds
 }

@@ -8,7 +8,7 @@ use cluster/replication: Replicator
 use policy/cib: Ticket
 use cluster/models/cibs: sized, ticketed
 use cluster/models/world: Command, OperatorRequest, Controlled
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill
+use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
 use cluster/models/contracts/agents: TakeEffect
 use cluster/models/rules: ControllerRules
 
@@ -30,8 +30,6 @@ model NotOwning of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
-    links stream, notice Gone
-    timers early <= 0
     gone after DaemonExited
     restarts
     operator Command(wish in { Grant, Lease, Revoke }) at { 1 } <= 2
@@ -48,5 +46,5 @@ model NotOwning of ControllerRules {
   always eventually rests: 1.idle
   sometimes owns: "web" in 1.services
   assume within inTurn
-  expect holds, distinct 8_316
+  expect holds
 }

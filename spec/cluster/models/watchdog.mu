@@ -186,7 +186,7 @@ model WatchdogSplit of WatchdogRules {
     gone after WatchdogFired
   }
   sometimes counted: exists n in others: n.believes
-  expect holds, distinct 116
+  expect holds
 }
 
 /// A node that stays with the majority is not reset.
@@ -200,7 +200,7 @@ model WatchdogSpares of WatchdogRules {
     }
   }
   always spared: 1 in ResetInTime.served and 1.Watchdog.phase == Armed
-  expect holds, distinct 26
+  expect holds
 }
 
 /// The latest possible reset: the daemon stalls before its last write, and dies just before the device would act.
@@ -215,7 +215,7 @@ model WatchdogLate of WatchdogSplit {
     operator Proceed at target <= 1
     operator DaemonDies at target <= 1
   }
-  expect holds, distinct 1_344
+  expect holds
 }
 
 /// Node 2 changes sides, and node 3 does not notice.
@@ -229,7 +229,7 @@ model WatchdogDeserted of WatchdogSplit {
     operator Deafen at { 1, 3 } <= 1
   }
   within owing: forall t in target: not t.up or forall _, count in t.owed: count <= 3
-  expect holds, distinct 547
+  expect holds
 }
 
 /// Node 1 shuts down, with or without active resources, and node 3 may miss that.
@@ -244,13 +244,13 @@ model WatchdogDeparts of WatchdogSplit {
   }
   sometimes counted: true
   sometimes disarms: forall t in target: t.up and t.leaving and t.Watchdog.phase == Disarmed
-  expect holds, distinct 227
+  expect holds
 }
 model WatchdogDepartsAlone of WatchdogSplit {
   world {
     operator Depart(vacant in { true, false }) at target <= 1
   }
-  expect holds, distinct 540
+  expect holds
 }
 
 model WatchdogCondemned of WatchdogSplit {
@@ -260,14 +260,14 @@ model WatchdogCondemned of WatchdogSplit {
   }
   fair weak timers
   leadsTo fenced: forall t in target: t.up and t.Watchdog.phase == Doomed ~> exists n in others: n.believes
-  expect holds, distinct 31
+  expect holds
 }
 
 /// Every partition has quorum, as after `muster quorum expected 1`.
 model WatchdogForcedQuorum of WatchdogSplit {
   nodes target { WatchdogPeers { quorum: 1 } }
   nodes others { WatchdogPeers { quorum: 1 } }
-  expect holds, distinct 116
+  expect holds
 }
 
 /// With `two_node`, or with too short a `stonith-watchdog-timeout`, no node is reset or counts as fenced by its watchdog.
@@ -275,12 +275,12 @@ model WatchdogPair of WatchdogRules {
   nodes target { WatchdogPeers { quorum: 1 } }
   nodes others: 1 { WatchdogPeers { quorum: 1 } }
   always unused: 1.Watchdog.phase == Disarmed and no n in others: n.believes
-  expect holds, distinct 9
+  expect holds
 }
 model WatchdogUnfit of WatchdogPair {
   nodes target { WatchdogPeers { timeout: 8_000 } }
   nodes others: 2 { WatchdogPeers { timeout: 8_000 } }
-  expect holds, distinct 15
+  expect holds
 }
 
 // ---------------------------------------------------------------- without one of the assumptions

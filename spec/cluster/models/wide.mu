@@ -90,7 +90,7 @@ base model WidePairRules of DeployedRules {
   )
 }
 model WidePair of WidePairRules {
-  expect holds, distinct 716_450
+  expect holds
 }
 
 /// Three nodes with a promotable clone undergo any two faults, while one of them changes its parameters. No node returns.
@@ -114,7 +114,7 @@ base model WideTrioRules of WidePairRules {
   )
 }
 model WideTrio of WideTrioRules {
-  expect holds, distinct 278_569
+  expect holds
 }
 
 /// For the nightly run: the same with three faults.

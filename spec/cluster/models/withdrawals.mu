@@ -11,7 +11,7 @@ use cluster/leases: LeaseExpired, Leases
 use cluster/messages: ApplyRequest, BeginCall, DropCall
 use cluster/replication: Replicator
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: Gone, Revote, RoomPort, Rooms
+use cluster/models/abstract-ring: Revote, RoomPort, Rooms
 use cluster/models/cibs: frozen, promotable, sized, ticketed
 use cluster/models/remote-world: Adopter, Outpost, withSatellite, OutpostRules
 use cluster/remote-executor: RemoteExecutor
@@ -70,10 +70,7 @@ base model WithdrawalRules of ControllerRules {
     Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
-  world {
-    links stream, notice Gone
-    timers early <= 1
-  }
+  world { timers early <= 1 }
   fair weak deliver
   fair strong timers
   always nothingFails: forall n in members: n.Controller.own.failures == []
@@ -88,7 +85,7 @@ model WaitingStartLosesQuorum of WithdrawalRules {
   monitors BeginsWithQuorum, NoFailedPlan
   always eventually resumes: 1.Controller.quorate implies 1.promoted
   sometimes withdrawn: 1.wasDropped
-  expect holds, distinct 451
+  expect holds
 }
 
 /// `no-quorum-policy=freeze` lets a partition go on with the resources that it has.
@@ -99,7 +96,7 @@ model WaitingStartIsFrozen of WithdrawalRules {
   }
   monitors NoFailedPlan
   always notWithdrawn: not 1.wasDropped
-  expect holds, distinct 61
+  expect holds
 }
 
 model WaitingStartLosesLease of WithdrawalRules {
@@ -111,7 +108,7 @@ model WaitingStartLosesLease of WithdrawalRules {
   monitors BeginsWithLease, NoFailedPlan
   sometimes withdrawn: 1.wasDropped
   sometimes startsLater: 1.wasDropped and 1.active
-  expect holds, distinct 6_136
+  expect holds
 }
 
 /// One member of a pair learns of the loss before the other, and both still agree on what is in flight.
@@ -123,7 +120,7 @@ model WaitingStartInPair of WithdrawalRules {
   }
   monitors BeginsWithQuorum, BeginsWithLease, NoFailedPlan
   sometimes withdrawn: 1.wasDropped
-  expect holds, distinct 51_280
+  expect holds
 }
 
 /// The same as `BeginsWithLease` for a satellite, which learns of the end from its parent. Its models therefore fire no timer early.
@@ -151,8 +148,6 @@ model WaitingStartOnSatellite of OutpostRules {
     Replicator { comparesDigests: false }
   }
   world {
-    links stream, notice Gone
-    timers early <= 0
     operator Command(wish in { Lease, Revoke }) at members <= 2
     operator StepClock at members <= 1
   }
@@ -161,5 +156,5 @@ model WaitingStartOnSatellite of OutpostRules {
   always nothingFails: 1.RemoteExecutor.own.failures == []
   always eventually settles: forall m in members: m.Controller.idle
   sometimes withdrawn: 1.wasDropped
-  expect holds, distinct 97_071
+  expect holds
 }

@@ -122,7 +122,7 @@ model CfgShutdown {
   always answered: forall n in nodes: n.proposers != {} implies n.proposal != None
   sometimes vetoes: exists n in nodes: n.vetoed
   sometimes stops: exists n in nodes: n.stopped and n.tracking != {}
-  expect holds, distinct 2_400
+  expect holds
 }
 
 /// Kills, reloads and shutdowns on a ring that splits.
@@ -141,5 +141,5 @@ model CfgRing {
   always rightAnswer: forall n in nodes: not n.misdirected
   always reloadsAnswered: forall n in nodes: n.reloading == toSet(n.reloaders)
   sometimes kills: exists n in nodes: n.killers - { n.id } != {}
-  expect holds, distinct 468
+  expect holds
 }

@@ -32,7 +32,7 @@ model OutdatedFile {
   always staysOut: forall n in outdated: n.waiting and not n.quorate
   always uncounted: forall n in current: 2 not in n.known and n.admission != Refused
   sometimes refused: exists n in outdated: n.admission == Refused
-  expect holds, distinct 34_856
+  expect holds
 }
 
 /// A reload raises the version on one member before the other, and the ring forms again.
@@ -52,5 +52,5 @@ model VersionRaised {
   within running: 1.configVersion == 4 and 3.highest == 1 or forall n in members: n.quorate
   always stays: forall n in members: n.admission != Refused
   sometimes differs: 1.configVersion == 5 and forall n in members: n.Sync.ring.seq == 2 and not n.syncing
-  expect holds, distinct 13_168
+  expect holds
 }

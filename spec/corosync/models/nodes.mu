@@ -60,11 +60,11 @@ model Two of Three {
       a.Evs.ring == b.Evs.ring and not a.syncing and not b.syncing and size(a.current) == 2
         implies a.quorate == b.quorate
   sometimes acts: forall n in nodes: n.quorate and size(n.current) == 2
-  expect holds, distinct 170_561
+  expect holds
 }
 
 /// One node crashes, possibly in the middle of a step, and restarts.
 model TwoCrash of Two {
   world { crashes <= 1  restarts }
-  expect holds, distinct 804_428
+  expect holds
 }

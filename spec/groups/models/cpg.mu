@@ -207,7 +207,7 @@ model Groups2 {
         implies a.processes == b.processes
   sometimes both: forall n in members: size(n.processes) == 2
   sometimes talks: exists n in members: get(Groups.heard, GroupClient(node: n.id, client: 1)) ?? [] != []
-  expect holds, distinct 126_333
+  expect holds
 }
 
 /// The partition heals.
@@ -217,7 +217,7 @@ model Groups2Merges of Groups2 {
     operator Mend at sequencer <= 1
   }
   sometimes talks: exists n in members: size(n.processes) == 2 and n.Cpg.ring.seq == 4
-  expect holds, distinct 296_581
+  expect holds
 }
 
 /// Clients leave or disconnect at any time.
@@ -226,7 +226,7 @@ model Groups2Leaves of Groups2 {
     operator CpgLeave(client in { 1 }) at { 1 } <= 1
     operator CpgFinalize(client in { 1 }) at { 2 } <= 1
   }
-  expect holds, distinct 800_158
+  expect holds
 }
 
 /// The next ring interrupts a synchronisation, after one node has sent a message in its own partition.
@@ -241,7 +241,7 @@ model Groups2Away of Groups2 {
   within silent:
     forall s in sequencer:
       forall n in members: n.said == 0 or n.said == 1 and s.highest >= 3 and size(n.Cpg.members) == 1 or s.highest >= 5
-  expect holds, distinct 1_455_369
+  expect holds
 }
 
 fn joined(): map<int, Client> = { 1: Client(group: "g", pid: 7, membership: Joined) }

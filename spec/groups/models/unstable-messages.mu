@@ -131,5 +131,5 @@ model Viewed2Loses {
   always nothingLost: forall n in members: get(Outstanding.outstanding, n.id) ?? [] == n.pending
   sometimes withholds: 2.filters[""].withheld != []
   sometimes evicts: 2.evicted
-  expect holds, distinct 383_086
+  expect holds
 }

@@ -117,7 +117,7 @@ model Late3 {
   }
   monitors Synchrony, StampOrder, SameVerdict
   sometimes whole: forall n in group: n.phase == Stable and n.standing == Active and size(n.members) == 3
-  expect holds, distinct 549_495
+  expect holds
 }
 /// The partition also heals.
 model Late3Merges {
@@ -133,7 +133,7 @@ model Late3Merges {
   within begun: (exists n in group: n.view is Some(_)) or forall s in sequencer: s.apart == {}
   sometimes whole: forall n in group: n.phase == Stable and n.standing == Active and size(n.members) == 3
   sometimes evicts: exists n in group: n.standing == Evicted
-  expect holds, distinct 277_384
+  expect holds
 }
 
 /// A process restarts in the middle of an exchange.
@@ -143,7 +143,7 @@ model Late3Restarts of Late3Merges {
     operator Reset at { 2 } <= 1
   }
   sometimes evicts: exists n in group: n.incarnation == 2 and n.phase == Stable and n.standing == Active
-  expect holds, distinct 895_376
+  expect holds
 }
 
 /// A process sends a message at any time.
@@ -155,7 +155,7 @@ model Late3Says of Late3Merges {
   }
   always nothingLost: forall n in group: get(Outstanding.outstanding, n.id) ?? [] == n.pending
   sometimes evicts: exists n in group: get(Synchrony.received, n.id) ?? [] != []
-  expect holds, distinct 35_303
+  expect holds
 }
 
 /// The first of two nodes has quorum alone. The second is partitioned away, returns, and restarts its process.
@@ -179,7 +179,7 @@ model Late2 {
         }
   sometimes whole: forall n in group: n.phase == Stable and n.standing == Active and size(n.members) == 2
   sometimes evicts: exists n in group: n.standing == Evicted
-  expect holds, distinct 619_680
+  expect holds
 }
 
 /// The partition never heals, which isolates the effects of a restart during an exchange.
@@ -188,7 +188,7 @@ model Late2Resets of Late2 {
     operator Mend at sequencer <= 0
   }
   sometimes evicts: exists n in group: n.phase == Blocked and n.reason == NoQuorum
-  expect holds, distinct 23_563
+  expect holds
 }
 
 /// The second process leaves at any time, and rejoins with its state.
@@ -204,7 +204,7 @@ model Late2Leaves of Late2 {
   always staysOut:
     forall n in group:
       n.standing == Active implies Member(node: n.id, incarnation: n.incarnation) not in keys(Synchrony.evicted)
-  expect holds, distinct 1_202_427
+  expect holds
 }
 
 /// A process also sends a message.
@@ -214,7 +214,7 @@ model Late2Says of Late2 {
     operator Reset at { 2 } <= 0
     operator Say(body in { "one" }) at group <= 1
   }
-  expect holds, distinct 91_186
+  expect holds
 }
 
 /// A second node is partitioned away before the first returns, so the sides change and one ring interrupts another.
@@ -224,7 +224,7 @@ model Late3Twice of Late3Merges {
     operator Mend at sequencer <= 0
   }
   sometimes evicts: exists n in group: n.standing == Evicted
-  expect holds, distinct 137_328
+  expect holds
 }
 
 /// The process on the node that both majorities share restarts. That node's stored view is the only record of the first majority.
@@ -234,5 +234,5 @@ model Late3Remembers of Late3Twice {
   }
   /// The restart happens after the first majority has formed.
   within late: forall s in sequencer: s.highest >= 3 or forall n in group: n.incarnation == 1
-  expect holds, distinct 3_532_734
+  expect holds
 }

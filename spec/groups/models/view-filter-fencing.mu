@@ -85,7 +85,7 @@ model Views3Fenced {
   monitors Synchrony, StampOrder, FencedFirst
   always unblocks: forall n in nodes: n.authorised and n.absent == {} implies n.filters[""].postponed == None
   sometimes continues: exists n in nodes: isInView(n.filters[""]) and size(n.members) == 2
-  expect holds, distinct 2_763
+  expect holds
 }
 
 /// With `--early-views`, a view precedes the fencing of a lost member.

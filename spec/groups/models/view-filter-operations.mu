@@ -10,7 +10,7 @@ use groups/properties: Synchrony, StampOrder, SameVerdict
 model Views3EmptyFirst of Views3Survivors {
   world { partitions <= 0  crashes <= 2 }
   sometimes superseded: exists n in alive: isSuperseded(n)
-  expect holds, distinct 3_244
+  expect holds
 }
 /// An administrator then chooses either side.
 model Views3EmptyFirstNamed of Views3EmptyFirst {
@@ -19,7 +19,7 @@ model Views3EmptyFirstNamed of Views3EmptyFirst {
     operator NameWinner(winner in { 1, 2 }) at { 1 } <= 1
   }
   always someoneStays: true
-  expect holds, distinct 7_682
+  expect holds
 }
 
 /// The fence device begins to work.
@@ -73,7 +73,7 @@ model PairFences {
   always unblocks: forall n in alive: n.Shooter.phase == Reported implies n.reason != Unfenced
   sometimes continues: exists n in alive: n.Shooter.phase == Reported and isInView(n.filters[""])
   sometimes doubts: exists n in alive: n.Shooter.phase == Reported and n.reason == Behind
-  expect holds, distinct 6_258
+  expect holds
 }
 
 stack Opening = Rings, ViewFilter
@@ -94,5 +94,5 @@ model Views3Opened {
   always ends: forall n in nodes: forall _, f in n.filters: f.stage is Halted(_) or f.stage is Running(_, _, _)
   sometimes both: size([f for _, f in 1.filters where isInView(f)]) == 2
   sometimes evicts: exists n in nodes: exists _, f in n.filters: f.standing == Evicted
-  expect holds, distinct 4_866
+  expect holds
 }

@@ -153,26 +153,26 @@ model Views3 {
   always someoneStays: Lineages.fruitless == {}
   sometimes evicts: exists n in nodes: n.standing == Evicted
   sometimes whole: forall n in nodes: n.phase == Stable and n.standing == Active and size(n.members) == size(nodes)
-  expect holds, distinct 1_448
+  expect holds
 }
 
 /// The network splits twice.
 model Views3Twice of Views3 {
   world { partitions <= 2  crashes <= 1 }
-  expect holds, distinct 10_604
+  expect holds
 }
 /// Two nodes crash, so a stale node may meet a restarted one that remembers only the id of the last view.
 model Views3Crashes of Views3 {
   monitors Synchrony, Lineages
   world { crashes <= 2  restarts <= 4 }
-  expect holds, distinct 8_495
+  expect holds
 }
 
 /// A node restarts within one membership change, and is reported as both left and joined.
 model Views3Reboots of Views3 {
   world { crashes <= 0  reboots <= 1 }
   sometimes bothAtOnce: exists n in nodes: exists v in values(Synchrony.views): n.id in v.joined and n.id in v.left
-  expect holds, distinct 653
+  expect holds
 }
 
 /// The process sends messages at any time. Each is delivered in the view in which it was multicast.
@@ -186,7 +186,7 @@ model Views3Says of Views3 {
   always nothingLost: forall n in alive: get(Outstanding.outstanding, n.id) ?? [] == n.pending
   sometimes hears: exists n in nodes: size(get(Synchrony.received, n.id) ?? []) == 2
   sometimes keeps: exists n in nodes: n.pending != []
-  expect holds, distinct 2_081
+  expect holds
 }
 
 /// Processes leave the group, rejoin with their state, and restart.
@@ -201,7 +201,7 @@ model Views3Leave of Views3 {
     operator Reset at any node <= 1
   }
   sometimes left: exists n in nodes: n.standing == Left
-  expect holds, distinct 1_534
+  expect holds
 }
 
 /// Nodes crash while their processes survive. The processes rejoin with their state after the restart.
@@ -219,7 +219,7 @@ model Views3Survivors of Views3 {
         and n.incarnation == 3
         and n.view != None
         and not comesNew(n)
-  expect holds, distinct 5_451
+  expect holds
 }
 /// Both nodes crash. Processes that rejoin with the same view may still have missed different messages.
 model Views2Survivors of Views3Survivors {
@@ -230,7 +230,7 @@ model Views2Survivors of Views3Survivors {
   }
   sometimes evicts: exists n in nodes: n.phase == Blocked and n.reason == SeveralDirty and healed
   sometimes goesOn: exists n in nodes: n.standing == Active and n.company == { n.id } and n.phase == Blocked
-  expect holds, distinct 332
+  expect holds
 }
 /// Whether the node's process keeps its state beside a view of another lineage.
 fn isSuperseded(n: ViewFilter): bool = match n.filters[""].stage {
@@ -259,7 +259,7 @@ model Views2Of3 {
   monitors Synchrony, StampOrder, SameVerdict
   sometimes evicts: exists n in takers: n.phase == Blocked and n.reason == SeveralDirty
   sometimes whole: forall n in takers: n.phase == Stable and n.standing == Active
-  expect holds, distinct 4_341
+  expect holds
 }
 
 /// Four nodes split into halves. Neither has quorum, so no part can be chosen after the merge.
@@ -267,11 +267,11 @@ model Views4 of Views3 {
   nodes 4 { Rings { enough: 3 } }
   world { partitions <= 1  crashes <= 0 }
   sometimes nobodyKnows: exists n in nodes: n.phase == Blocked and n.reason == SeveralDirty
-  expect holds, distinct 419
+  expect holds
 }
 model Views4Twice of Views4 {
   world { partitions <= 2 }
-  expect holds, distinct 3_241
+  expect holds
 }
 /// An administrator names the part that continues.
 model Views4Named of Views4 {
@@ -282,7 +282,7 @@ model Views4Named of Views4 {
     (exists n in nodes: n.standing == Evicted)
       and healed
       and exists n in nodes: size(n.members) == 4 and n.phase == Stable
-  expect holds, distinct 1_183
+  expect holds
 }
 
 /// Each of two nodes has quorum alone. The one whose fencing succeeds continues.
@@ -294,7 +294,7 @@ model Pair of Views3 {
   }
   sometimes evicts: exists n in nodes: n.standing == Evicted
   sometimes whole: forall n in nodes: n.phase == Stable and n.standing == Active and n.members == { 1, 2 }
-  expect holds, distinct 212
+  expect holds
 }
 /// Fencing reports success to both nodes, which violates the assumption about it.
 model PairBothNamed of Pair {
@@ -333,5 +333,5 @@ model Views3Live {
     (forall n in nodes: n.up and n.phase == Stable and n.standing == Active and size(n.members) == 3)
       or exists n in alive: n.phase == Blocked and (n.reason == SeveralDirty or n.reason == Behind) or isSuperseded(n)
   fair weak restarts, heal, timers
-  expect holds, distinct 1_479
+  expect holds
 }

@@ -53,7 +53,7 @@ model Viewed2 {
   sometimes whole:
     forall n in members:
       n.ViewFilter.phase == Stable and n.ViewFilter.standing == Active and size(n.ViewFilter.members) == 2
-  expect holds, distinct 529_293
+  expect holds
 }
 /// The second node returns with its state. Its process is evicted, and restarts.
 model Viewed2Merges of Viewed2 {
@@ -66,7 +66,7 @@ model Viewed2Merges of Viewed2 {
   within once: forall n in members: n.ours is Some(_) or not n.evicted
   sometimes evicts: exists n in members: n.evicted
   sometimes anew: exists n in members: n.incarnation == 3 and n.ViewFilter.phase == Stable
-  expect holds, distinct 251_458
+  expect holds
 }
 
 /// A client leaves, and rejoins with its state, at any time.
@@ -77,7 +77,7 @@ model Viewed2Leaves of Viewed2 {
     operator Break(alone in { 2 }) at sequencer <= 0
   }
   sometimes evicts: exists n in members: n.evicted
-  expect holds, distinct 2_489_365
+  expect holds
 }
 
 /// A client sends a message at any time.
@@ -88,7 +88,7 @@ model Viewed2Says of Viewed2 {
   /// A message that is not yet delivered back is still retained or in flight.
   always owed: forall n in members: size(n.owed) == size(n.pending)
   sometimes hears: exists n in members: size(get(Synchrony.received, n.id) ?? []) == 1
-  expect holds, distinct 1_543_521
+  expect holds
 }
 
 /// A client disconnects without leaving.
@@ -97,5 +97,5 @@ model Viewed2HangsUp of Viewed2 {
     operator HangUp at { 1 } <= 1
     operator Break(alone in { 2 }) at sequencer <= 0
   }
-  expect holds, distinct 619_744
+  expect holds
 }

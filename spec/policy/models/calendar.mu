@@ -59,5 +59,5 @@ model PolicyCalendar {
     operator NextDay at any node
   }
   always sameCalendar: 1.matches
-  expect holds, distinct 10_228
+  expect holds
 }

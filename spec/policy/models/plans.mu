@@ -127,5 +127,5 @@ model Planning {
     operator Schedule(facts in { [Primitives(["a"])] }) at any node <= 1
   }
   sometimes starts: 1.plan == chains([[Do(Start, "a", "n1")]])
-  expect holds, distinct 2
+  expect holds
 }

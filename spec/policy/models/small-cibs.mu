@@ -124,7 +124,7 @@ model PolicyPrimitives of PolicyRules {
       trouble()
     ]
   }
-  expect holds, distinct 2_672
+  expect holds
 }
 
 /// A group of two, and a primitive.
@@ -141,7 +141,7 @@ model PolicyGroups of PolicyRules {
       perhaps([NodeLost("n2")])
     ]
   }
-  expect holds, distinct 1_706
+  expect holds
 }
 
 /// A clone on three nodes, and a primitive that may depend on it.
@@ -159,7 +159,7 @@ model PolicyClones of PolicyRules {
       trouble()
     ]
   }
-  expect holds, distinct 1_151
+  expect holds
 }
 
 /// The smallest part of that shape which shows the mutants of `policy/mutants/rules`.
@@ -171,7 +171,7 @@ model PolicyDependent of PolicyRules {
       [[Prefers("c", "n2", -infinity)], [NodeLost("n2")]]
     ]
   }
-  expect holds, distinct 8
+  expect holds
 }
 
 /// A promotable clone in any roles, and a primitive that may depend on its promoted role.
@@ -191,7 +191,7 @@ model PolicyPromotion of PolicyRules {
       trouble()
     ]
   }
-  expect holds, distinct 856
+  expect holds
 }
 
 const losses: list<text> = ["", "stop", "demote", "fence", "freeze"]
@@ -210,7 +210,7 @@ model PolicyTickets of PolicyRules {
       anyRole("n2")
     ]
   }
-  expect holds, distinct 698
+  expect holds
 }
 
 /// Two primitives that may migrate compete for the capacity of two nodes, under each placement-strategy.
@@ -234,7 +234,7 @@ model PolicyCapacity of PolicyRules {
       perhaps([With("b", "a", infinity)])
     ]
   }
-  expect holds, distinct 608
+  expect holds
 }
 
 /// A primitive that may migrate has any history, and a second one depends on it.
@@ -262,7 +262,7 @@ model PolicyHistories of PolicyRules {
   }
   /// The facts after a transition would still have the unfinished history.
   always nothingAfterwards: true
-  expect holds, distinct 432
+  expect holds
 }
 
 /// A promotable clone with notifications, in any roles.
@@ -282,7 +282,7 @@ model PolicyNotifications of PolicyRules {
       )
     ]
   }
-  expect holds, distinct 59
+  expect holds
 }
 
 /// Assignment ignores orderings, as in Pacemaker. A dependent that takes the capacity of its primary is stopped, and only the next

@@ -4,7 +4,7 @@ use policy/dates: Instant, Bounds
 use policy/models/calendar: EvaluateDate, PolicyCalendar
 
 /// These expressions need not match.
-model AnyDates of PolicyCalendar {
+base model AnyDates of PolicyCalendar {
   always sameCalendar: true
 }
 

@@ -136,7 +136,7 @@ model SatellitesMoved of SatelliteFleetRules {
   sometimes moved: exists s in satellites: s.id == 3 and s.parent == Some(2)
   always eventually arrives:
     forall s in satellites: s.outbox == [] and exists p in parents: s.id in p.open and s.parent == Some(p.id)
-  expect holds, distinct 6_782
+  expect holds
 }
 
 /// A drained parent ends without satellites.
@@ -147,7 +147,7 @@ model SatellitesDrained of SatelliteFleetRules {
   }
   sometimes moved: exists p in parents: size(p.open) == 2
   always eventually empty: forall p in parents: p.id in p.drained implies p.open == {} and p.handingOver == {}
-  expect holds, distinct 83_142
+  expect holds
 }
 
 /// One parent is drained, and the other dies. The drained one adopts the satellites, so that none of them counts as lost.
@@ -161,7 +161,7 @@ model SatellitesLastResort of SatelliteFleetRules {
   always stays: Presence.departed == {}
   always eventually adopted: 2.up or size(1.open) == 2
   sometimes moved: 1.drained == { 1 } and not 2.up and size(1.open) == 2
-  expect holds, distinct 5_993
+  expect holds
 }
 
 /// One node crashes. A satellite leaves its group only if it is that node.
@@ -172,7 +172,7 @@ model SatellitesGrouped of SatelliteFleetRules {
       and forall p in parents: p.cursor == None and not exists s, k in p.known: k.gone and k.tried == {}
   always stays: forall s in satellites: s.up implies s.id not in Presence.departed
   sometimes moved: Presence.departed != {}
-  expect holds, distinct 2_170
+  expect holds
 }
 
 /// Each parent has a capacity of one. The satellite of a crashed parent leaves its group exactly once.
@@ -187,7 +187,7 @@ model SatellitesFull of SatelliteFleetRules {
   within ring: (forall o in order: o.up) and forall s in satellites: s.up
   always eventually down:
     forall p in parents: (p.up and exists q in parents: not q.up) implies size(Presence.members[p.id]) == 1
-  expect holds, distinct 340
+  expect holds
 }
 
 /// A satellite shuts down. Its processes have left their group before it receives the confirmation.
@@ -199,7 +199,7 @@ model SatellitesLeave of SatelliteFleetRules {
   within ring: forall p in parents: no s, k in p.known: k.gone and k.owner != NoParent
   always known: Presence.stopped subset Presence.departed
   sometimes moved: Presence.stopped != {}
-  expect holds, distinct 1_215
+  expect holds
 }
 
 /// One ring member is not a parent, and a peer without a session sends messages.
@@ -216,7 +216,7 @@ model SatellitesStrange of SatelliteFleetRules {
   }
   always onlyParents: forall p in parents: p.id == 2 implies p.sessions == {}
   always unmoved: Presence.detached == {} and Beyond.heard == {}
-  expect holds, distinct 65
+  expect holds
 }
 
 /// From the initial state, with one claim at a time. Both satellites are bound, but not a third that has the parent's node id.
@@ -226,7 +226,7 @@ model SatellitesAdmitted of SatelliteFleetRules {
   begins adopted: true
   always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
   always eventually admitted: forall s in satellites: s.ownProcesses != {}
-  expect holds, distinct 696
+  expect holds
 }
 
 /// The parents come from different rings. One of them first delivers messages that the other does not.
@@ -239,7 +239,7 @@ model SatellitesMerged of SatelliteFleetRules {
   nodes order: 1 of Orders { all: { 1, 2 } }
   begins adopted: true
   always eventually seen: forall p in parents: p.directory.byNode != {}
-  expect holds, distinct 130
+  expect holds
 }
 
 /// One parent delivers such a message at any time. This happens if the sender is not a parent, because the state exchange does not wait
@@ -249,7 +249,7 @@ model SatellitesStraggle of SatellitesMerged {
     operator Straggle at { 2 } <= 1
   }
   always eventually seen: forall p in parents: p.directory.byNode != {}
-  expect holds, distinct 766
+  expect holds
 }
 
 /// A parent is partitioned off while a satellite multicasts, and then rejoins.
@@ -268,7 +268,7 @@ model SatellitesReturn of SatelliteFleetRules {
   monitors Bonds, Forwarded, Beyond, Presence, Unskipped
   begins adopted: (forall s in satellites: s.ownProcesses != {}) and forall p in parents: p.directory.byNode != {}
   sometimes moved: get(Beyond.heard, 2) == Some([NoteId(from: 3, id: 2)])
-  expect holds, distinct 187_878
+  expect holds
 }
 
 /// Reloads remove a satellite and add it again, on one parent at a time. Once the parents' configurations agree, the replicated table
@@ -291,7 +291,7 @@ model SatellitesReloads of SatelliteFleetRules {
   always eventually goes:
     (forall p in parents: p.configured == {})
       implies Forwarded.quorate == {} and forall p in parents: p.known == {} and Presence.members[p.id] == {}
-  expect holds, distinct 13_175
+  expect holds
 }
 
 /// A satellite multicasts, and a broken connection keeps the delivery from it until it has been removed and added again.
@@ -307,5 +307,5 @@ model SatellitesRelisted of SatellitesReloads {
   within linked: forall p in parents: forall o in order: connected(p, o)
   always eventually comes: true
   always eventually goes: true
-  expect holds, distinct 21_959
+  expect holds
 }

@@ -48,7 +48,7 @@ model SessionsHalfOpen of SatelliteRules {
   always quorate: true
   always ofQuorateRing: true
   sometimes moved: 3.parent == Some(2) and 3.outbox != []
-  expect holds, distinct 8_619
+  expect holds
 }
 
 /// The parents are also partitioned, so that their multicasts about a session arrive on the next ring.
@@ -58,7 +58,7 @@ model SessionsAcrossRings of SessionsHalfOpen {
     operator IsolateParent(alone in { 1 }) at order <= 1
   }
   within tries: forall p in parents: p.index <= 7
-  expect holds, distinct 170_580
+  expect holds
 }
 
 /// The only parent or the satellite is killed at any point, and an earlier `Hello` arrives before or after that.
@@ -73,5 +73,5 @@ model SessionsKilled of SessionsHalfOpen {
   }
   within tries: 1.index <= 9
   sometimes moved: 2.incarnation == 2 and 2.last != None and 1.repeated != None
-  expect holds, distinct 98_839
+  expect holds
 }

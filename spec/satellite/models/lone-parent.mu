@@ -20,7 +20,7 @@ model ParentRetries of ParentBench {
   }
   monitors UsefulRetries
   sometimes swept: 1.sweep > 0
-  expect holds, distinct 1_048
+  expect holds
 }
 
 fn staleReports(): set<ParentMessage> = { SyncSummary(ringId(0), 0, newcomer()), SyncSummary(ringId(1), 7, newcomer()) }
@@ -34,5 +34,5 @@ model ParentStaleReports of ParentBench {
   monitors UsefulRetries
   always currentReports: 2 not in 1.reports
   sometimes acts: 1.Parent.phase == Acting
-  expect holds, distinct 32
+  expect holds
 }

@@ -17,7 +17,7 @@ model SatellitesResent of SatellitesRestart {
   within story: 4.highest == 2 or 1.said == 0
   within tries: 1.index <= 8
   always eventually heard: true
-  expect holds, distinct 32_482
+  expect holds
 }
 
 /// Parent 1 is cut off, and keeps its table. Parent 2 has quorum alone, and delivers a message. Then it restarts and joins parent 1,
@@ -42,7 +42,7 @@ model SatellitesStaleTable of SatelliteRules {
   always quorate: true
   always ofQuorateRing: true
   sometimes moved: size(get(Beyond.heard, 4) ?? []) == 2
-  expect holds, distinct 184_413
+  expect holds
 }
 
 /// Two partitions without a CIB have quorum, as with `two_node`. The first delivers a satellite's messages, but the satellite does not get them back.
@@ -66,13 +66,13 @@ model SatellitesTwoOrders of SatellitesUnfencedPair {
   nodes parents { Parent { hasCib: true } }
   nodes order { grantsAuthority: true }
   world { crashes <= 1 }
-  expect holds, distinct 99_384
+  expect holds
 }
 
 /// The satellite has got one of its messages back from the first partition, which shows the second that its table is behind.
 model SatellitesAhead of SatellitesUnfencedPair {
   within shown: 2.Parent.ring.seq == 1 or 3.said == 3 and size(3.outbox) < 3 and 1.index == 8
-  expect holds, distinct 81_449
+  expect holds
 }
 
 /// What each node has delivered since its ring was installed: the notes, and whether a process has left.
@@ -117,5 +117,5 @@ model SatellitesRedelivered of SatellitesReunited {
         implies get(OnThisRing.notes, a.id) == None
           or get(OnThisRing.notes, b.id) != None
           or b.id in OnThisRing.sawLeave
-  expect holds, distinct 1_748_805
+  expect holds
 }

@@ -10,5 +10,5 @@ model RemoteNoted of RemoteRules {
   always storedByAll:
     forall s in satellite:
       s.RemoteExecutor.own == emptyHistory or forall m in members: get(m.Controller.seen, s.id) ?? 0 > 0
-  expect holds, distinct 19_319
+  expect holds
 }

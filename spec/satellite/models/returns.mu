@@ -36,7 +36,7 @@ model SatellitesReplayed of SatelliteReturnRules {
   monitors Bonds, Forwarded, Beyond, Presence, Whole
   always eventually caughtUp: Beyond.missing != {} or size(get(Beyond.heard, 3) ?? []) == 2.said
   sometimes moved: 3.parent == Some(2) and size(get(Beyond.heard, 3) ?? []) == 3
-  expect holds, distinct 189_041
+  expect holds
 }
 
 /// The replay buffer holds two entries. The satellite receives every note, or is notified of a gap.
@@ -44,7 +44,7 @@ model SatellitesOverflow of SatellitesReplayed {
   nodes parents { Parent { history: 2, mark: 2 } }
   monitors Bonds, Forwarded, Beyond, Presence
   sometimes overflows: Beyond.missing != {}
-  expect holds, distinct 87_809
+  expect holds
 }
 
 /// A parent or the satellite is killed at any point while the satellite multicasts, and restarts.
@@ -63,7 +63,7 @@ model SatellitesKilled of SatelliteReturnRules {
       and 3 in keys(Forwarded.quorate)
       and forall p in parents: get(Presence.members, p.id) == Some({ 3 })
   sometimes moved: 3.incarnation == 2 and 3.ownProcesses != {}
-  expect holds, distinct 347_086
+  expect holds
 }
 
 /// The satellite loses its only parent twice, leaves its group each time, and rejoins when a retry reaches it.
@@ -80,5 +80,5 @@ model SatellitesComeBack of SatelliteReturnRules {
   fair weak deliver, heal, timers
   always eventually back: 2.outbox == [] and 2 in keys(Forwarded.quorate) and Presence.members[1] == { 2 }
   sometimes moved: Presence.departed == { 2 } and Beyond.missing == { 2 } and Presence.members[1] == { 2 }
-  expect holds, distinct 108_934
+  expect holds
 }

@@ -25,7 +25,7 @@ model SatellitesAmnesia of SatelliteRules {
   fair weak deliver
   always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.outbox == []
   assume within ring, stays, steady
-  expect holds, distinct 397
+  expect holds
 }
 
 /// The parent loses its state, and its next ring has the same id as the previous one.
@@ -40,7 +40,7 @@ model SatellitesRecur of SatellitesAmnesia {
     operator SendNote at { 1 } <= 4
   }
   sometimes moved: Beyond.missing != {}
-  expect holds, distinct 60_709
+  expect holds
 }
 
 /// The parent loses its state, and a connection also breaks.
@@ -56,7 +56,7 @@ model SatellitesAmnesiaCut of SatellitesAmnesia {
   fair weak deliver, heal
   fair strong timers
   assume within ring, stays, steady, tries, noticed
-  expect holds, distinct 1_747
+  expect holds
 }
 
 /// Two parents each have quorum alone, as with `two_node`. They are partitioned, and one of them crashes.
@@ -80,7 +80,7 @@ model SatellitesRivals of SatelliteRules {
   always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate)
   fair strong timers
   assume within ring, tries
-  expect holds, distinct 15_032
+  expect holds
 }
 
 /// The two partitions merge again, and no parent crashes.
@@ -90,7 +90,7 @@ model SatellitesReunited of SatellitesRivals {
     operator IsolateParent(alone in { 2 }) at order <= 1
     operator Reunite at order <= 1
   }
-  expect holds, distinct 70_689
+  expect holds
 }
 
 /// Neither of two parents has quorum alone, and a process on one of them multicasts while they are partitioned.
@@ -116,5 +116,5 @@ model SatellitesLapse of SatellitesReunited {
   fair weak deliver, Reunite
   fair strong timers
   assume within story
-  expect holds, distinct 9_459
+  expect holds
 }

@@ -322,7 +322,7 @@ base model SatelliteRules {
 
 /// Checks all properties of `SatelliteRules`.
 model Satellites32 of SatelliteRules {
-  expect holds, distinct 118_091
+  expect holds
 }
 
 /// A parent is partitioned from the others. It still has its satellites for a while, and releases them when it loses quorum.
@@ -335,14 +335,14 @@ model SatellitesPart of Satellites32 {
   always oneBond:
     forall a, b in parents:
       forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].epoch != mine.epoch
-  expect holds, distinct 53_955
+  expect holds
 }
 
 /// A connection between a parent and a satellite breaks.
 model SatellitesCut of Satellites32 {
   world { crashes <= 0  cuts <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
-  expect holds, distinct 34_594
+  expect holds
 }
 
 /// A satellite restarts.
@@ -350,7 +350,7 @@ model SatellitesReboot of Satellites32 {
   world { crashes <= 0  reboots <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
   sometimes moved: exists s in satellites: s.incarnation == 2 and s.last is Some(_)
-  expect holds, distinct 791_099
+  expect holds
 }
 
 /// Liveness: a satellite that loses its parent is adopted by another.
@@ -360,7 +360,7 @@ model SatellitesAdopted of Satellites32 {
   }
   fair weak deliver
   always eventually adopted: forall s in satellites: s.up implies s.phase == Bound and s.id in keys(Forwarded.quorate)
-  expect holds, distinct 7_506
+  expect holds
 }
 
 /// The replay buffer holds only one entry. A satellite that misses events must be notified of the gap.
@@ -373,7 +373,7 @@ model SatellitesForget of Satellites32 {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes told: Beyond.missing != {}
-  expect holds, distinct 1_353_832
+  expect holds
 }
 
 /// A process on a parent multicasts during a membership change.
@@ -386,7 +386,7 @@ model SatellitesHear of SatellitesPart {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes moved: exists s in satellites: s.parent == Some(2) and s.last is Some(_)
-  expect holds, distinct 116_871
+  expect holds
 }
 
 /// A process on a parent multicasts during two membership changes in a row. Of the two parents, the second has quorum alone.
@@ -399,7 +399,7 @@ model SatellitesHearTwice of SatellitesHear {
   }
   always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies 2 in p.Parent.members
   always ofQuorateRing: forall _, verdict in Forwarded.quorate: 2 in verdict.members
-  expect holds, distinct 2_334_815
+  expect holds
 }
 
 /// Two parents are partitioned off in turn, so a satellite may receive claims out of order.
@@ -409,7 +409,7 @@ model SatellitesTwice of SatellitesPart {
     operator IsolateParent(alone in { 1, 3 }) at order <= 2
   }
   monitors Bonds, Forwarded, Beyond
-  expect holds, distinct 412_143
+  expect holds
 }
 
 /// All parents restart and lose their state. A message that a satellite resends is not delivered twice, and its later messages are
@@ -431,7 +431,7 @@ model SatellitesRestart of SatelliteRules {
   fair weak deliver
   always eventually heard: forall s in satellites: s.outbox == []
   assume within ring, steady
-  expect holds, distinct 8_080
+  expect holds
 }
 
 /// A satellite's message is delivered to the other satellite, but a broken connection keeps it from its sender. Then all parents restart.
@@ -444,18 +444,5 @@ model SatellitesRetold of SatellitesRestart {
     forall p in parents:
       p.index <= 9 and (forall s in satellites: s.id == 2 or connected(p, s)) and forall o in order: connected(p, o)
   always eventually heard: true
-  expect holds, distinct 88_023
-}
-
-/// Combines crashes, restarts, broken connections and partitions, for random walks.
-model SatellitesStorm of SatelliteRules {
-  world {
-    crashes <= 2
-    restarts
-    cuts <= 2
-    operator SendNote at satellites <= 3
-    operator IsolateParent(alone in { 1, 2, 3 }) at order <= 2
-  }
-  monitors Bonds, Forwarded, Beyond
-  within ring: forall p in parents: forall o in order: o.up and connected(p, o)
+  expect holds
 }

@@ -22,7 +22,7 @@ base model WideSatelliteRules of ConnectionRules {
       and (connected(3, 2) or not 1.up)
 }
 model WideSatellite of WideSatelliteRules {
-  expect holds, distinct 2_659_370
+  expect holds
 }
 
 /// For the nightly run: a connection may break twice.

@@ -44,7 +44,7 @@ scenario "a satellite that reconnects within its grace period keeps its resource
 }
 
 /// The satellite itself is lost too, so it is fenced.
-model RemoteOrphanedAndLost of RemoteOrphaned {
+base model RemoteOrphanedAndLost of RemoteOrphaned {
   always untouched: true
 }
 

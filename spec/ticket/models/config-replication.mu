@@ -155,7 +155,7 @@ model ConfigTwoSites {
   }
   monitors ConfigKept
   sometimes bothWays: forall n in nodes: n.written
-  expect holds, distinct 2_228
+  expect holds
 }
 
 /// The second site edits again while the operator forces.
@@ -168,7 +168,7 @@ model ConfigForced of ConfigTwoSites {
   }
   sometimes bothWays: true
   sometimes forced: 2.written and 2.made > 0 and 2.cib.discarded != {}
-  expect holds, distinct 94
+  expect holds
 }
 
 /// The sites may disagree about the owner, and the third has not opted in.
@@ -186,7 +186,7 @@ model ConfigDirection {
   }
   monitors ConfigKept
   sometimes follows: 2.written and 2.owner == Some(1)
-  expect holds, distinct 281
+  expect holds
 }
 
 /// A site that has missed an edit sends its older copy to one that has received it.
@@ -199,5 +199,5 @@ model ConfigThreeSites {
   }
   monitors ConfigKept
   sometimes behind: size(3.cib.edits) == 2 and size(2.cib.edits) == 1
-  expect holds, distinct 15_331
+  expect holds
 }

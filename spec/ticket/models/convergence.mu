@@ -59,7 +59,7 @@ model ConvergesAfterMissedRevoke of InquiryRules {
       run GrantTicket(immediate: true) at 1
     }
   }
-  expect holds, distinct 37_570
+  expect holds
 }
 
 /// The arbitrator is down during a grant, and returns only when the owner has died.
@@ -73,7 +73,7 @@ model ConvergesAfterMissedGrant of InquiryRules {
       restart 3
     }
   }
-  expect holds, distinct 3_675
+  expect holds
 }
 
 /// The other site is down during the grant that follows a revoke, and returns only when the owner has died.
@@ -87,7 +87,7 @@ model ConvergesAfterSiteMissedGrant of InquiryRules {
       restart 2
     }
   }
-  expect holds, distinct 2_631
+  expect holds
 }
 
 /// The same site does not restart: it is cut off from the grant until the owner has died.
@@ -103,7 +103,7 @@ model ConvergesAfterSiteCutOff of InquiryRules {
       mend 3 to 2
     }
   }
-  expect holds, distinct 4_383
+  expect holds
 }
 
 /// The arbitrator restarts during the election that follows a revoke.
@@ -116,7 +116,7 @@ model ConvergesAfterRestart of InquiryRules {
       restart 3
     }
   }
-  expect holds, distinct 136_956
+  expect holds
 }
 
 /// An owner that is a boothd also sends an update at each renewal.
@@ -144,7 +144,7 @@ model ConvergesManual {
   begins granted: forall n in nodes: n.owners == { 1 }
   fair weak deliver, timers
   always eventually agreed: not healed or agreeOnOwner({ n.leader for n in alive })
-  expect holds, distinct 413
+  expect holds
 }
 
 /// A member is killed and restarts, at any point of a revoke and of the next grant at either site. Every owner comes back, so
@@ -162,7 +162,7 @@ model ConvergesAfterKill of ConvergenceRules {
       or isServed(TicketUse.inUse, { n.id for n in alive where n.id != 3 }, { n.id for n in alive where n.granted })
   fair weak deliver, timers, restarts
   assume within early
-  expect holds, distinct 1_880_097
+  expect holds
 }
 
 /// The same with a partition.
@@ -173,5 +173,5 @@ model ConvergesAfterPartition of ConvergenceRules {
     operator GrantTicket(immediate in { true }) at { 1, 2 } <= 1
   }
   assume within early
-  expect holds, distinct 3_301_310
+  expect holds
 }

@@ -71,7 +71,7 @@ model BoundUnderDrift of LeaseClauses {
   }
   begins granted: 1.granted
   within oneRenewal: 1.round <= 2 and 1.term <= 1 and 1.granted
-  expect holds, distinct 489_847
+  expect holds
 }
 
 /// Two terms, and a kill of either member. Up to three messages are in flight at once, each for any time. The first term ends because
@@ -95,7 +95,7 @@ model LateAfterExpiry of LeaseClauses {
       + size(inFlight(Rejected))
       <= 3
   sometimes overtaken: 1.granted and 1.term == 1 and exists m in inFlight(Update): m.message.term == 0
-  expect holds, distinct 429_516
+  expect holds
 }
 /// The owner may also release the ticket, revoke it, or be shut down.
 model LateAfterRelease of LateAfterExpiry {
@@ -105,14 +105,14 @@ model LateAfterRelease of LateAfterExpiry {
       run GrantTicket(immediate: true) at 1
     }
   }
-  expect holds, distinct 2_614_068
+  expect holds
 }
 /// A smaller search, in which only the voter restarts, does so at once, and gets no status.
 model LateAcrossRestart of LateAfterRelease {
   world { kills <= 0  reboots <= 1 }
   within ownerStays: 1.round > 0
   within unanswered: size(inFlight(MyIndex)) == 0
-  expect holds, distinct 730_436
+  expect holds
 }
 model LateAfterRevoke of LateAfterExpiry {
   world {
@@ -121,7 +121,7 @@ model LateAfterRevoke of LateAfterExpiry {
       run GrantTicket(immediate: true) at 1
     }
   }
-  expect holds, distinct 2_913_275
+  expect holds
 }
 model LateAfterShutdown of LateAfterExpiry {
   world {
@@ -131,7 +131,7 @@ model LateAfterShutdown of LateAfterExpiry {
       restart 1
     }
   }
-  expect holds, distinct 5_337_336
+  expect holds
 }
 
 /// For walks: five members, with any delay, all faults and commands, and no bound.

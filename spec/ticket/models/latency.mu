@@ -4,8 +4,7 @@
 /// which keeps them small enough for all faults at once. The other site (3) is replaced by a rival that follows no rules. The later
 /// models have three real members.
 
-use ticket/messages: Heartbeat, Ack, Rejected, GrantTicket, ReleaseTicket, RevokeTicket
-use ticket/models/convergence: GrantedOnce
+use ticket/messages: Heartbeat, Ack, Rejected
 use ticket/models/ticket: Granted, Tickets, TicketRegistry
 
 /// Input from the environment: the rival asks the voter for a lease, in a later term and without an election.
@@ -56,7 +55,7 @@ model LeaseDelayed {
   within owned: 1.up and 1.granted and 3.up
   sometimes renewed: 1.round == 2 and 1.asked == Some(OfUpdate)
   always oneOwner: not (1.up and 1.granted and 2.leader == Some(3))
-  expect holds, distinct 4_359
+  expect holds
 }
 
 /// Messages are duplicated too, and either member is killed.
@@ -65,82 +64,31 @@ model LeaseKilled of LeaseDelayed {
     links datagram, lossy, duplicating <= 1, delay 0s .. 1s
     kills <= 1
   }
-  expect holds, distinct 411_543
+  expect holds
 }
 
-/// In addition, clocks gain or lose up to a quarter. The search covers one renewal.
-model LeaseAllFaults of LeaseKilled {
-  nodes owner { Ticket { drift: 4 } }
+/// In addition, clocks gain or lose up to a quarter, and the members have the deployed settings. The search covers one renewal.
+model LeaseDeployed of LeaseKilled {
+  nodes owner { Ticket { drift: 4, inquires: true } }
+  nodes voter { inquires: true }
   world {
     clocks timed, tick 1s, drift 1 in 4
   }
   /// The number of the second renewal wraps to 0.
   within oneRenewal: 1.round > 0
-  expect holds, distinct 723_802
+  expect holds
 }
-
-/// Three members, whose owner renews once and is cut off at any time.
-model TicketDelayed of TicketRegistry {
-  nodes first { Ticket { renewalFreq: 1s, timeout: 9s, recheck: 2s, rounds: 9 } }
-  nodes others { renewalFreq: 1s, timeout: 3s, recheck: 2s, rounds: 9 }
+/// Three members, whose owner renews once and is cut off at any time. A message is lost, and one is duplicated.
+model TicketDeployed of TicketRegistry {
+  nodes first { Ticket { renewalFreq: 1s, timeout: 9s, recheck: 2s, rounds: 9, inquires: true } }
+  nodes others { renewalFreq: 1s, timeout: 3s, recheck: 2s, rounds: 9, inquires: true }
   world {
-    links datagram, delay 0s .. 1s
+    links datagram, lossy <= 1, duplicating <= 1, delay 0s .. 1s
     partitions <= 0
     schedule {
       split { 1 }, { 2, 3 }
     }
   }
   within early: forall n in nodes: n.term <= 1 and n.round <= 2 and (n.granted implies n.id == 1)
-  expect holds, distinct 2_378
-}
-
-/// A message is also lost, and one is duplicated.
-model TicketDelayedLossy of TicketDelayed {
-  world {
-    links datagram, lossy <= 1, duplicating <= 1, delay 0s .. 1s
-  }
-  expect holds, distinct 49_527
-}
-
-/// The two largest searches above, with the deployed settings.
-model LeaseDeployed of LeaseAllFaults {
-  nodes owner { Ticket { inquires: true } }
-  nodes voter { inquires: true }
-  expect holds, distinct 723_802
-}
-model TicketDeployed of TicketDelayedLossy {
-  nodes first { Ticket { inquires: true } }
-  nodes others { inquires: true }
-  expect holds, distinct 49_527
-}
-
-/// For walks: three members with all faults and commands, and without a bound.
-model TicketStorm {
-  nodes 3 of GrantedOnce {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      protocol: Registry,
-      expire: 8s,
-      renewalFreq: 3s,
-      timeout: 2s,
-      retries: 1,
-      acquireAfter: 1s,
-      drift: 10,
-      inquires: true
-    },
-    FirstGrant { at: Some(1) }
-  }
-  world {
-    links datagram, lossy, duplicating <= 5, delay 0s .. 2s
-    clocks timed, tick 1s, drift 1 in 10
-    partitions <= 3
-    kills <= 2
-    operator RevokeTicket at { 1, 2 } <= 1
-    operator ReleaseTicket at { 1, 2 } <= 2
-    operator GrantTicket(immediate in { false }) at { 1, 2 }
-  }
-  begins granted: 1.granted and 1.asked == None
-  always oneOwner: no a, b in alive: a != b and a.granted and b.granted
-  sometimes moves: 2.granted
+  expect holds
 }

@@ -29,7 +29,7 @@ model ManualMoves {
   begins granted: forall n in nodes: n.owners == { 1 } and 1.acked == { 2 }
   always oneOwner: not (1 in 1.owners and 2 in 2.owners)
   sometimes moves: 2 in 2.owners
-  expect holds, distinct 315_843
+  expect holds
 }
 
 /// Either site is killed, which may lose any message to or from it.
@@ -39,7 +39,7 @@ model ManualMovesKilled of ManualMoves {
     timers early <= 0
     kills <= 1
   }
-  expect holds, distinct 31_290
+  expect holds
 }
 
 /// After the revoke, operators grant the ticket at both sites at any time, while answers to earlier questions are still on their way.
@@ -49,7 +49,7 @@ model ManualGrantedTwice of ManualMoves {
     operator GrantTicket(immediate in { false }) at any node <= 2
   }
   sometimes returns: 1.round > 1 and 1 in 1.owners
-  expect holds, distinct 123_973
+  expect holds
 }
 
 /// Gives each process of a member its own number, as the daemon does.
@@ -76,7 +76,7 @@ model ManualGrantedAgain {
   }
   always oneOwner: not (1 in 1.owners and 2 in 2.owners)
   sometimes granted: 1.starts == 2 and 1 in 1.owners
-  expect holds, distinct 138_254
+  expect holds
 }
 
 stack SurveyedSite = ManualTicket, Candidacy, Forwarder, SiteSurvey
@@ -103,7 +103,7 @@ model ManualForgotten {
   always oneOwner: 1 not in 1.owners
   sometimes hearsOfSecond: 1.unheard == { 3 }
   sometimes learns: 1.owners == { 3 }
-  expect holds, distinct 401_001
+  expect holds
 }
 
 /// The owner's member restarts with its stored grant, which ends its search at once. The ticket is then revoked.
@@ -124,5 +124,5 @@ model ManualRestartedOwner {
   /// A member that doubts gives no answer, and only the end of its search can end that.
   always doubtEnds: forall n in sites: n.up and n.isUnsure implies n.searching
   sometimes searchEnds: 1.up and not 1.searching
-  expect holds, distinct 7_206
+  expect holds
 }

@@ -95,7 +95,7 @@ model MembersAdded of WithNewcomers {
     }
   }
   sometimes done: forall n in nodes: n.agreement.members == listOf(five)
-  expect holds, distinct 614_188
+  expect holds
 }
 
 /// A site and an arbitrator are retired, and do not hear of it.
@@ -109,7 +109,7 @@ model MembersRetired of WithNewcomers {
   }
   begins founded: forall n in nodes: n.isAgreed
   sometimes done: 2.agreement.members == listOf(newcomers)
-  expect holds, distinct 15_065
+  expect holds
 }
 
 /// Each site is retired at the other, while the operator changes the arbitrator's file from one to the other. Messages race.
@@ -129,7 +129,7 @@ model MembersDisputed of MemberRules {
   within fewBallots: forall n in nodes: if n.agreement.promised is Some(it) then it.number <= 2 else true
   sometimes first: 3.agreement.members == listOf(withoutFirst)
   sometimes second: 3.agreement.members == listOf(withoutSecond)
-  expect holds, distinct 9_276
+  expect holds
 }
 
 /// A site asks for a lease while it is being retired. Messages race.
@@ -146,7 +146,7 @@ model MembersLeaseRaces of MemberRules {
   }
   sometimes retired: 3.agreement.members == listOf(withoutFirst)
   sometimes leased: 1.leasedBy != None and 2.agreement.accepted != None
-  expect holds, distinct 18_569
+  expect holds
 }
 
 /// The arbitrator has died. Its successor makes its statement and dies too, before the second site has the new file.

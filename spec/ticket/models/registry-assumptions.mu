@@ -117,7 +117,7 @@ model SiteSplits {
   }
   always onePrincipal: no a, b in alive: a.principal and b.principal and not a.members meets b.members
   sometimes half: exists n in alive: n.principal and size(n.members) == 2
-  expect holds, distinct 368
+  expect holds
 }
 /// If fencing reports success without effect, both partitions act for the site.
 model SiteSplitsUnfenced of SiteSplits {

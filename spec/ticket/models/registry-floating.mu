@@ -75,7 +75,7 @@ model RegistryMoves of RegistryFailsBack {
   always stays: Ownership.restarted subset { 1 } implies forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
-  expect holds, distinct 335_171
+  expect holds
 }
 
 const lesser: Partition? = Some(Partition(members: { 2 }, configured: { 1, 2 }, quorate: true, fencing: false))
@@ -98,7 +98,7 @@ model RegistrySplits of RegistryMoves {
     ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
   sometimes moves: exists n in there: n.running
   assume within early
-  expect holds, distinct 820_961
+  expect holds
 }
 
 const alone: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: false))
@@ -117,7 +117,7 @@ model RegistryFloatsInMaintenance of RegistryMoves {
     }
   }
   sometimes moves: exists m in first: m.Candidacy.partition == None and not m.Candidacy.fencing
-  expect holds, distinct 3_438
+  expect holds
 }
 /// The same in a site of one node, which may itself be in maintenance.
 model RegistryFloatsAlone of RegistryFloatsInMaintenance {
@@ -128,7 +128,7 @@ model RegistryFloatsAlone of RegistryFloatsInMaintenance {
       run PartitionIs(partition: None) at 1
     }
   }
-  expect holds, distinct 3_438
+  expect holds
 }
 
 const lowerHalf: Partition? = Some(Partition(members: { 1 }, configured: { 1, 2 }, quorate: true, fencing: false))
@@ -143,5 +143,5 @@ model RegistryFloatsUnwarned of RegistryFloatsInMaintenance {
     }
   }
   within surveyed: forall m in first: m.Candidacy.partition != None or m.Candidacy.unavailable
-  expect holds, distinct 32_432
+  expect holds
 }

@@ -155,12 +155,12 @@ model RegistryElects {
       and ((no n in there: n.running) or no m in first: m.Ticket.granted and m.up)
   always highestWins: no n in there: n.running
   always eventually served: exists n in here: n.running
-  expect holds, distinct 7_675
+  expect holds
 }
 /// Of equal bids, the first site's wins.
 model RegistryTie of RegistryElects {
   nodes second { Candidacy { initial: Some(high) } }
-  expect holds, distinct 7_675
+  expect holds
 }
 
 /// The higher bid is withdrawn at any moment, during its election too.
@@ -173,7 +173,7 @@ model RegistryWithdrawsEarly of RegistryElects {
   always highestWins: true
   always eventually served: true
   within unserved: (no n in here: n.running) and no n in there: n.running
-  expect holds, distinct 39_986
+  expect holds
 }
 /// No site bids, and an operator grants the ticket while the other site is down.
 model RegistryGrantWaits of RegistryElects {
@@ -188,7 +188,7 @@ model RegistryGrantWaits of RegistryElects {
   always waits: no m in first: m.early
   always eventually served: true
   sometimes runs: exists n in here: n.running
-  expect holds, distinct 1_560
+  expect holds
 }
 
 /// The service runs at site 1, whose value becomes 0. Its stop may outlast `expire` and `acquire-after` together.
@@ -206,7 +206,7 @@ model RegistryWithdraws of RegistryElects {
   always eventually served: true
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
   sometimes moves: exists n in there: n.running
-  expect holds, distinct 48_696
+  expect holds
 }
 /// Its lease may end meanwhile, since the site is cut off.
 model RegistryWithdrawsCut of RegistryWithdraws {
@@ -221,7 +221,7 @@ model RegistryWithdrawsCut of RegistryWithdraws {
   always ownsWhileStopping: true
   within unmoved: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
-  expect holds, distinct 63_113
+  expect holds
 }
 /// Its member restarts meanwhile, and the stop outlasts the search.
 model RegistryWithdrawsRestarts of RegistryWithdraws {
@@ -233,7 +233,7 @@ model RegistryWithdrawsRestarts of RegistryWithdraws {
     Ownership.restarted subset { 1 } and (Ownership.restarted == {} or exists m in first: m.Candidacy.bid == withdrawn)
   within stopping: exists n in here: n.running
   sometimes moves: Ownership.restarted == { 1 } and exists m in first: m.Ticket.phase == Leader
-  expect holds, distinct 49_057
+  expect holds
 }
 /// Both sites bid 0, so neither gets the ticket.
 model RegistryNoBids of RegistryWithdraws {
@@ -241,7 +241,7 @@ model RegistryNoBids of RegistryWithdraws {
   always unwanted: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> no m in first: m.Ticket.granted
   sometimes moves: no m in first: m.Ticket.granted
-  expect holds, distinct 4_932
+  expect holds
 }
 
 const reclaiming: Bid? = Some(Bid(value: 3, failback: true))
@@ -254,7 +254,7 @@ model RegistryFailsBack of RegistryWithdraws {
     }
   }
   leadsTo relinquished: exists m in second: m.Candidacy.bid == reclaiming ~> exists n in there: n.running
-  expect holds, distinct 52_464
+  expect holds
 }
 /// Without fail-back, the ticket stays at its owner.
 model RegistryStays of RegistryFailsBack {
@@ -266,7 +266,7 @@ model RegistryStays of RegistryFailsBack {
   always stays: forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in second: m.Candidacy.bidValue == 3
-  expect holds, distinct 5_600
+  expect holds
 }
 /// An operator at the arbitrator moves the ticket to the lower bidder.
 model RegistryReleases of RegistryFailsBack {
@@ -276,7 +276,7 @@ model RegistryReleases of RegistryFailsBack {
     }
   }
   leadsTo relinquished: exists m in first: m.releasing ~> exists n in there: n.running
-  expect holds, distinct 271_254
+  expect holds
 }
 /// The owner's handler fails or hangs.
 model RegistryHandlerFails of RegistryFailsBack {
@@ -286,7 +286,7 @@ model RegistryHandlerFails of RegistryFailsBack {
     operator Break(hangs in { true, false }) at first <= 1
   }
   leadsTo relinquished: exists m in first: m.broken ~> exists n in there: n.running
-  expect holds, distinct 662_371
+  expect holds
 }
 
 /// An operator revokes the ticket at the other site, which continues to bid.
@@ -299,7 +299,7 @@ model RegistryRevokes of RegistryFailsBack {
   leadsTo relinquished: exists m in second: m.outstanding != {} ~> Ownership.revoked
   always revokedIsStopped: Ownership.revoked implies no n in here: n.running
   sometimes moves: Ownership.revoked
-  expect holds, distinct 14_154
+  expect holds
 }
 /// The owner is cut off at any moment of its revoke.
 model RegistryRevokesCut of RegistryRevokes {
@@ -311,7 +311,7 @@ model RegistryRevokesCut of RegistryRevokes {
   }
   always ownsWhileStopping: true
   leadsTo relinquished: true ~> true
-  expect holds, distinct 8_591
+  expect holds
 }
 
 /// The owner is cut off.
@@ -327,7 +327,7 @@ model RegistryIsolated of RegistryFailsBack {
       m.Ticket.granted
         implies (exists n in second: n.Ticket.leader == Some(1)) or exists n in arbitrator: n.Ticket.leader == Some(1)
   leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
-  expect holds, distinct 5_662
+  expect holds
 }
 /// The owner is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
 /// of elections are longer.
@@ -356,7 +356,7 @@ model RegistryDrift of RegistryFailsBack {
   within early:
     (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
       and forall m in second: m.Ticket.term <= 1
-  expect holds, distinct 1_397_679
+  expect holds
 }
 
 /// The owner's messages arrive, but it receives none. booth never fails over in that case.
@@ -372,5 +372,5 @@ model RegistryDeafOwner of TicketRegistry {
   within early: true
   within unmoved: no n in others: n.granted
   leadsTo failsOver: not connected(1, 2) and not connected(1, 3) ~> exists n in others: n.granted
-  expect holds, distinct 996
+  expect holds
 }

@@ -12,5 +12,5 @@ model ReleaseFrees of LeaseClauses {
   begins granted: 1.granted
   within short: 1.term <= 1 and 1.round <= 2
   always releaseFrees: 1.leader == None and size(inFlight(VoteFor)) == 0 implies 2.promisee == None
-  expect holds, distinct 58
+  expect holds
 }

@@ -121,7 +121,7 @@ model OutageInMaintenance of OutageRules {
     }
   }
   sometimes waits: 1.leaving and 1.absence == Some(LeftActive)
-  expect holds, distinct 11_551
+  expect holds
 }
 
 /// The owner is cut off in maintenance mode, while the other site's member runs.
@@ -147,7 +147,7 @@ model OutageMemberRestarts of OutageRules {
   monitors ActiveOnce, Crashes
   within upgrading: Crashes.victims == {} or Crashes.victims == { 1 } and 4.hasLeft
   sometimes again: 1.Ticket.term > 0 and 1.granted
-  expect holds, distinct 15_774
+  expect holds
 }
 
 /// The site is shut down and its member is not. The other site takes over, unless the cluster is back in time.
@@ -164,7 +164,7 @@ model OutageSiteShutDown of OutageRules {
     { n.id for n in here where n.running } + { n.id for n in there where n.running }
   )
   sometimes moves: 5.running
-  expect holds, distinct 280_562
+  expect holds
 }
 
 /// The owner's machine reboots, and only its member starts.
@@ -183,7 +183,7 @@ model OutageAfterReboot of OutageRules {
     { n.id for n in here where n.up and n.running } + { n.id for n in there where n.running }
   )
   sometimes moves: 5.running and 1.up
-  expect holds, distinct 13_104
+  expect holds
 }
 
 /// The same while the other site has no cluster either. The ticket has no owner, and all members agree on that.
@@ -198,5 +198,5 @@ model OutageEverywhere of OutageAfterReboot {
   }
   always eventually served: true
   sometimes moves: 1.up and 1.leader == None and 2.leader == None
-  expect holds, distinct 1_878
+  expect holds
 }

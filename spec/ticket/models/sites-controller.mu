@@ -72,5 +72,5 @@ model SitesController of SitesKill {
         implies forall m in here: suspects(n, m.id, heldOn(m, o))
   sometimes runs: exists n in here: n.active
   within renewals: forall n in here: n.requests <= 7
-  expect holds, distinct 43_101
+  expect holds
 }

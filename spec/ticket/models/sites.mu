@@ -247,7 +247,7 @@ model SitesKill {
   sometimes moves: exists n in there: n.running
   within unmoved: no n in there: n.running
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 1
-  expect holds, distinct 27_138
+  expect holds
 }
 /// The owner's member is paused for any length of time.
 model SitesPause of SitesKill {
@@ -259,7 +259,7 @@ model SitesPause of SitesKill {
     }
   }
   within early: (forall n in first: n.term == 0) and forall n in second: n.term <= 1
-  expect holds, distinct 616_576
+  expect holds
 }
 /// The owner's member gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
 model SitesShutdown of SitesKill {
@@ -270,7 +270,7 @@ model SitesShutdown of SitesKill {
       run ShutDown at 1
     }
   }
-  expect holds, distinct 4_660
+  expect holds
 }
 /// The ticket is revoked, and granted to the other site with `--immediate`.
 model SitesRevoke of SitesKill {
@@ -282,7 +282,7 @@ model SitesRevoke of SitesKill {
     }
   }
   always revokedIsStopped: no m in first, n in here: m.revoked and n.running
-  expect holds, distinct 58_231
+  expect holds
 }
 /// The same while CIB writes fail: the cluster's daemon is dead for any time, and its service runs on.
 model SitesWriteFails of SitesRevoke {
@@ -295,7 +295,7 @@ model SitesWriteFails of SitesRevoke {
       run GrantTicket(immediate: true) at 2
     }
   }
-  expect holds, distinct 112_973
+  expect holds
 }
 /// The site loses power, and its cluster boots without the member.
 model SitesReboot of SitesKill {
@@ -307,7 +307,7 @@ model SitesReboot of SitesKill {
       restart 4
     }
   }
-  expect holds, distinct 1_311
+  expect holds
 }
 /// The site is cut off.
 model SitesCut of SitesKill {
@@ -316,7 +316,7 @@ model SitesCut of SitesKill {
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
-  expect holds, distinct 4_536
+  expect holds
 }
 /// The other site misses renewals; then the owner loses the arbitrator, and reaches the other site again.
 model SitesRegroup of SitesKill {
@@ -327,7 +327,7 @@ model SitesRegroup of SitesKill {
       mend 1 to 2
     }
   }
-  expect holds, distinct 16_504
+  expect holds
 }
 /// The same, and the owner's member loses its state folder.
 model SitesOwnerWiped of SitesKill {
@@ -341,7 +341,7 @@ model SitesOwnerWiped of SitesKill {
       restart 1
     }
   }
-  expect holds, distinct 9_699
+  expect holds
 }
 /// The arbitrator loses its state folder while the sites do not reach each other.
 model SitesArbitratorWiped of SitesKill {
@@ -354,7 +354,7 @@ model SitesArbitratorWiped of SitesKill {
     }
   }
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 2
-  expect holds, distinct 282_501
+  expect holds
 }
 /// The other site's member loses its state folder, and no other follower knows the lease.
 model SitesFollowerWiped of SitesKill {
@@ -368,7 +368,7 @@ model SitesFollowerWiped of SitesKill {
       run GrantTicket(immediate: false) at 2
     }
   }
-  expect holds, distinct 269_335
+  expect holds
 }
 /// A stop may outlast `acquire-after`: a site that is cut off cannot ask for more time.
 model SitesSlowStop of SitesCut {
@@ -384,7 +384,7 @@ model SitesSlowStopFenced of SitesCut {
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
-  expect holds, distinct 7_288
+  expect holds
 }
 /// The member and the only cluster daemon of a site die, and the machine stays up: nothing is left to stop the service.
 model SitesOrphaned of SitesKill {
@@ -409,5 +409,5 @@ model SitesTwoFaults of SitesKill {
     gone after ProcessEnds
     faults <= 2
   }
-  expect holds, distinct 4_732_936
+  expect holds
 }

@@ -142,7 +142,7 @@ base model StopRules {
 model StopOutlastsFile of StopRules {
   nodes owner { TimedCluster { first: slowStop } }
   sometimes moves: 2.running
-  expect holds, distinct 844
+  expect holds
 }
 
 /// The operator lengthens the stop before, during or after the cut.
@@ -151,7 +151,7 @@ model StopLengthened of StopRules {
     operator ChangeNeed(need in { slowStop }) at { 1 } <= 1
   }
   sometimes moves: 2.running and 1.cib == slowStop
-  expect holds, distinct 5_102
+  expect holds
 }
 
 /// The operator begins maintenance, ends it and begins it again.
@@ -161,7 +161,7 @@ model MaintenanceHolds of StopRules {
   }
   always keepsGrant: 1.cib.holds and 1.running implies 1.granted
   sometimes moves: 2.running and 1.epoch == 2
-  expect holds, distinct 45_932
+  expect holds
 }
 
 /// Heartbeats overtake one another as maintenance begins.
@@ -171,7 +171,7 @@ model HoldBesideLateMessages of StopRules {
     operator ChangeNeed(need in { unmanagedStop }) at { 1 } <= 1
   }
   sometimes holds: 1.cib.holds and 1.running
-  expect holds, distinct 26_434
+  expect holds
 }
 
 /// Any member restarts during maintenance.
@@ -179,7 +179,7 @@ model HoldOutlastsRestart of StopRules {
   nodes owner { TimedCluster { first: unmanagedStop } }
   world { reboots <= 1 }
   sometimes keepsGrant: 1.keepsGrant
-  expect holds, distinct 7_496
+  expect holds
 }
 
 /// The operator confirms that the site is off, although it is only cut off.

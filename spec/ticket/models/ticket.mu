@@ -104,13 +104,13 @@ model TicketWaits of TicketLostUpdate {
 model TicketGuardsUpdates of TicketLostUpdate {
   nodes first { Ticket { likeBoothd: false, drift: 1_000 } }
   nodes others { likeBoothd: false, drift: 1_000 }
-  expect holds, distinct 23_727
+  expect holds
 }
 /// The registry keeps the invariant under the same faults.
 model TicketRegistry of TicketLostUpdate {
   nodes first { Ticket { acquireAfter: 1s, protocol: Registry, drift: 1_000, rounds: 2 } }
   nodes others { acquireAfter: 1s, protocol: Registry, drift: 1_000, rounds: 2 }
-  expect holds, distinct 298_800
+  expect holds
 }
 /// A member crashes and restarts at once. Renewals are infrequent, so each one matters.
 model TicketRegistryReboot of TicketRegistry {
@@ -124,7 +124,7 @@ model TicketRegistryReboot of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and (n.granted implies n.id == 1)
-  expect holds, distinct 20_169
+  expect holds
 }
 /// Clocks that gain or lose up to a quarter. Timers that are as short as a tick may fire at once here, so those of elections are longer.
 model TicketRegistryDrift of TicketRegistry {
@@ -138,7 +138,7 @@ model TicketRegistryDrift of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and n.round <= 2 and (n.granted implies n.id == 1)
-  expect holds, distinct 372_243
+  expect holds
 }
 /// The clocks drift by more than the configured bound.
 model TicketRegistryLoose of TicketRegistryDrift {

@@ -116,7 +116,7 @@ base model WideTicketRules {
   sometimes moves: 2.granted
 }
 model WideTicket of WideTicketRules {
-  expect holds, distinct 3_559_505
+  expect holds
 }
 
 /// For the nightly run: there are two restarts.

@@ -148,7 +148,7 @@ model Envelope2 {
   monitors Promises
   sometimes acquainted: forall n in nodes: n.proved != {}
   sometimes talks: forall n in nodes: exists s in Promises.admitted: s.receiver == n.id
-  expect holds, distinct 8_726
+  expect holds
 }
 
 /// One node restarts, while the datagrams from and to its previous incarnation stay in the network.
@@ -159,7 +159,7 @@ model Envelope2Reboot of Envelope2 {
     operator Forge(of in nodes) at any node <= 0
   }
   sometimes again: exists s in Promises.admitted: s.sending == "2c"
-  expect holds, distinct 34_533
+  expect holds
 }
 /// There are two restarts, and node 1 has one more random number.
 model Envelope2Reboots of Envelope2 {
@@ -168,7 +168,7 @@ model Envelope2Reboots of Envelope2 {
     reboots <= 2
     operator Forge(of in nodes) at any node <= 0
   }
-  expect holds, distinct 75_764
+  expect holds
 }
 /// The keys change and change back, while datagrams under the old keys are in flight.
 model Envelope2Rekey of Envelope2 {
@@ -177,13 +177,13 @@ model Envelope2Rekey of Envelope2 {
     operator Rekey(keys in { [2, 1], [1] }) at any node <= 3
   }
   sometimes changed: exists s in Promises.admitted: s.key == 2
-  expect holds, distinct 122_256
+  expect holds
 }
 /// No timer fires while a datagram is in flight, which is always the case here.
 model Envelope2Patience of Envelope2Reboot {
   world { timers early <= 0 }
   monitors Promises, Patience
-  expect holds, distinct 12_928
+  expect holds
 }
 /// Three nodes, so that a datagram for one node can reach another.
 model Envelope3 of Envelope2 {
@@ -193,7 +193,7 @@ model Envelope3 of Envelope2 {
   }
   sometimes acquainted: exists n in nodes: size(keys(n.proved)) == 2
   sometimes talks: exists s in Promises.admitted: s.receiver == 3
-  expect holds, distinct 806_097
+  expect holds
 }
 
 // ---------------------------------------------------------------- liveness
@@ -244,12 +244,12 @@ model EnvelopeHeals {
   always eventually acquainted: forall a, b in nodes: a == b or get(a.proved, b.id) == Some(b.Sessions.session)
   fair strong deliver, timers, operators
   assume within few
-  expect holds, distinct 146_038
+  expect holds
 }
 /// No datagram is lost, and each may be replayed for ever. The bound of four numbers still applies.
 model EnvelopeHealsReplayed of EnvelopeHeals {
   world {
     links soup, duplicating
   }
-  expect holds, distinct 45_096
+  expect holds
 }

@@ -22,7 +22,7 @@ model Formed of RingRules {
   sometimes heard: forall n in nodes: n.Evs.delivered >= 1
 }
 model Formed3 of Formed {
-  expect holds, distinct 67_772
+  expect holds
 }
 /// Two or three messages, from one member or several.
 model Formed3Two of Formed3 {
@@ -30,7 +30,7 @@ model Formed3Two of Formed3 {
     operator Say at any node <= 2
   }
   within hops: forall n in nodes: n.myHop <= 16
-  expect holds, distinct 109_759
+  expect holds
 }
 model Formed3Three of Formed3 {
   world {
@@ -38,14 +38,14 @@ model Formed3Three of Formed3 {
   }
   within hops: forall n in nodes: n.myHop <= 14
   sometimes heard: forall n in nodes: n.Evs.delivered >= 1
-  expect holds, distinct 350_164
+  expect holds
 }
 /// One datagram is duplicated.
 model Formed3Duplicating of Formed3 {
   world {
     links datagram, duplicating <= 1
   }
-  expect holds, distinct 1_611_447
+  expect holds
 }
 /// A member restarts at once, so the next ring forms while messages of this one are in flight.
 model Formed3Reboot of Formed3 {
@@ -54,7 +54,7 @@ model Formed3Reboot of Formed3 {
     reboots <= 1
   }
   within hops: forall n in nodes: n.myHop <= 14
-  expect holds, distinct 682_148
+  expect holds
 }
 /// A member crashes. The others continue without it, and deliver the same messages.
 model Formed3Crash of Formed3 {
@@ -63,7 +63,7 @@ model Formed3Crash of Formed3 {
     crashes <= 1
   }
   within hops: forall n in nodes: n.myHop <= 14
-  expect holds, distinct 1_325_142
+  expect holds
 }
 // ---------------------------------------------------------------- safe delivery
 
@@ -82,7 +82,7 @@ model Safe3Crash of Formed3Crash {
   nodes { Evs { safe: true } }
   within hops: forall n in nodes: n.myHop <= 16
   sometimes heard: exists n in nodes: n.Evs.delivered >= 1
-  expect holds, distinct 2_848_553
+  expect holds
 }
 
 // ---------------------------------------------------------------- four
@@ -91,21 +91,21 @@ model Safe3Crash of Formed3Crash {
 model Formed4 of Formed3 {
   nodes 4
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 4
-  expect holds, distinct 175_177
+  expect holds
 }
 model Formed4Two of Formed4 {
   world {
     operator Say at any node <= 2
   }
   within hops: forall n in nodes: n.myHop <= 20
-  expect holds, distinct 6_113_275
+  expect holds
 }
 model Formed4Duplicating of Formed4 {
   world {
     links datagram, duplicating <= 1
   }
   within hops: forall n in nodes: n.myHop <= 20
-  expect holds, distinct 63_355
+  expect holds
 }
 
 // ---------------------------------------------------------------- until the ring breaks
@@ -122,7 +122,7 @@ model Formed3Lossy of FormedIdle {
   }
   within ring: forall n in nodes: n.phase == Operational
   within hops: forall n in nodes: n.myHop <= 16
-  expect holds, distinct 372_640
+  expect holds
 }
 /// Two messages overtake each other, or one of them or the token is lost.
 model OrderDeployed of Formed3Lossy {
@@ -132,7 +132,7 @@ model OrderDeployed of Formed3Lossy {
   }
   within hops: forall n in nodes: n.myHop <= 12
   sometimes heard: exists n in nodes: n.Evs.delivered == 2
-  expect holds, distinct 285_095
+  expect holds
 }
 /// A timer fires early, so a healthy ring is abandoned. The search stops where the next ring id is created.
 model Formed3Late of FormedIdle {
@@ -142,7 +142,7 @@ model Formed3Late of FormedIdle {
   }
   within rings: forall n in nodes: n.highestRingSeq <= 13
   within hops: forall n in nodes: n.myHop <= 12
-  expect holds, distinct 865_316
+  expect holds
 }
 /// One of four members crashes, and no messages are sent. The search ends at the bound on hops.
 model Formed4Crash of FormedIdle {
@@ -155,7 +155,7 @@ model Formed4Crash of FormedIdle {
   }
   within hops: forall n in nodes: n.myHop <= 18
   sometimes heard: exists n in nodes: n.phase == Gather and size(n.failed) == 1
-  expect holds, distinct 230_936
+  expect holds
 }
 
 // ---------------------------------------------------------------- searches that do not finish

@@ -46,5 +46,5 @@ model InterruptedInstall {
   within firstAttempt: 1.highestRingSeq <= 5 and (1.phase == Gather or 1.proc == { 1, 2, 3 })
   always forgives: 2.accused ?? {} == {}
   sometimes answers: 2.accused != None
-  expect holds, distinct 179
+  expect holds
 }

@@ -8,30 +8,23 @@
 /// timers keep their durations, and the simulations check how soon (`Timely`, `Settles`).
 
 use totem/models/ring-rules: Membership, RingRules
-use totem/models/evs: RingIds, Evs2, Evs2Lossy, Evs2Duplicating, Evs2Crash, Evs2Split
+use totem/models/evs: RingIds, Evs2Lossy, Evs2Duplicating, Evs2Crash, Evs2Split
 
 fn settled(n: Membership, others: set<Node>): bool = n.phase == Operational and n.members == others
 
-model Live2 of Evs2 {
-  always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
-  fair weak deliver
-  fair strong timers
-  assume within rings, hops
-  expect vacuous, distinct 75_844
-}
 model Live2Lossy of Evs2Lossy {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
   assume within rings, hops
-  expect vacuous, distinct 426_251
+  expect vacuous
 }
 model Live2Duplicating of Evs2Duplicating {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
   assume within rings, hops
-  expect vacuous, distinct 242_323
+  expect vacuous
 }
 /// While one node is down, the other forms a ring by itself.
 model Live2Crash of Evs2Crash {
@@ -39,7 +32,7 @@ model Live2Crash of Evs2Crash {
   fair weak deliver
   fair strong timers
   assume within rings, hops
-  expect vacuous, distinct 269_202
+  expect vacuous
 }
 /// Rings form both while the network is split and after it has healed.
 model Live2Split of Evs2Split {
@@ -47,7 +40,7 @@ model Live2Split of Evs2Split {
   fair weak deliver
   fair strong timers
   assume within rings, hops
-  expect vacuous, distinct 1_608_691
+  expect vacuous
 }
 /// One member of a ring of three crashes at any point, even within a step.
 model Live3Crash of RingRules {
@@ -65,5 +58,5 @@ model Live3Crash of RingRules {
   fair weak deliver
   fair strong timers
   assume within rings, hops
-  expect vacuous, distinct 230_290
+  expect vacuous
 }

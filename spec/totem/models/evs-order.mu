@@ -130,7 +130,7 @@ model Order2 of RingRules {
   within rings: forall n in nodes: n.highestRingSeq <= 9
   within hops: forall n in nodes: n.myHop <= 12
   sometimes said: exists n in nodes: n.Evs.delivered >= 1
-  expect holds, distinct 689_733
+  expect holds
 }
 
 /// One datagram is lost and retransmitted.
@@ -139,7 +139,7 @@ model OrderLossy of Order2 {
     links datagram, lossy <= 1
     operator Say at any node <= 1
   }
-  expect holds, distinct 2_604_373
+  expect holds
 }
 /// The ring splits while messages are in flight. Nodes that move to the next ring together deliver the same messages.
 model OrderSplit of Order2 {
@@ -147,7 +147,7 @@ model OrderSplit of Order2 {
     partitions <= 1
     operator Say at any node <= 1
   }
-  expect holds, distinct 2_082_066
+  expect holds
 }
 /// A member crashes and restarts.
 model OrderCrash of Order2 {
@@ -156,7 +156,7 @@ model OrderCrash of Order2 {
     restarts
     operator Say at any node <= 1
   }
-  expect holds, distinct 986_733
+  expect holds
 }
 /// The token times out although it is only late. The ring forms again and recovers the old ring's messages.
 model OrderLate of Order2 {
@@ -164,7 +164,7 @@ model OrderLate of Order2 {
     timers early <= 1
     operator Say at any node <= 1
   }
-  expect holds, distinct 3_484_407
+  expect holds
 }
 
 /// Every message is safe: a member delivers it two rotations later, once it knows that all members have it.
@@ -173,7 +173,7 @@ model Safe2 of Order2 {
   world {
     operator Say at any node <= 1
   }
-  expect holds, distinct 357_853
+  expect holds
 }
 
 /// Three members with more messages and more faults. The model is for `muster simulate`, since it is too large to search.
@@ -191,17 +191,6 @@ model OrderChaos of RingRules {
     operator Say at any node <= 6
   }
   monitors RingIds, ExtendedSynchrony
-}
-
-/// The same model with two members.
-model OrderChaos2 of OrderChaos {
-  nodes 2 { Evs { seqnoUnchanged: 0 } }
-  world {
-    links datagram, lossy <= 3, duplicating <= 1
-    timers early <= 2
-    partitions <= 2
-    operator Say at any node <= 4
-  }
 }
 
 /// A service that multicasts in the last moment of the synchronisation, as votequorum does when a quorum device registers then.
@@ -226,5 +215,5 @@ model OrderAfterSync of RingRules {
   within hops: forall n in nodes: n.myHop <= 12
   always noneStranded: forall n in nodes: n.myHop >= 10 implies n.Evs.delivered == 1
   sometimes rotated: forall n in nodes: n.myHop >= 10
-  expect holds, distinct 105
+  expect holds
 }

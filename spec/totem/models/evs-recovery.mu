@@ -44,11 +44,11 @@ model LateOldMessage {
   always storesOneRing: forall n in tested: storesOneRing(n)
   always recoveryEnds: 1.myHop < 10
   sometimes interrupted: 1.phase == Gather and 1.myHop > 0
-  expect holds, distinct 603
+  expect holds
 }
 
 model EarlyInstall of LateOldMessage {
   nodes resender { installsEarly: true }
   world { timers early <= 0 }
-  expect holds, distinct 66
+  expect holds
 }

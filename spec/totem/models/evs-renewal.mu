@@ -30,7 +30,7 @@ model RenewsByHops of RingRules {
   within timely: forall n in nodes: n.failed == {}
   always countersFit: forall n in alive: countersFit(n)
   sometimes renewed: forall n in nodes: n.phase == Operational and n.ring.seq == 9
-  expect holds, distinct 2_341
+  expect holds
 }
 
 /// Input from the environment: this node multicasts more messages than a ring can number.
@@ -54,5 +54,5 @@ model RenewsByMessages of RenewsByHops {
     operator Say at any node <= 0
     operator Flood at 2 <= 1
   }
-  expect holds, distinct 12_262
+  expect holds
 }

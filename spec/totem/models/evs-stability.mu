@@ -39,5 +39,5 @@ model Stable2 of RingRules {
   within hops: forall n in nodes: n.myHop <= 16
   always stableAtAll: forall a, b in nodes: installed(a) == installed(b) implies a.stableSeq <= installedAru(b)
   sometimes confirmed: forall n in nodes: n.stableSeq > 0
-  expect holds, distinct 446_191
+  expect holds
 }

@@ -46,28 +46,28 @@ model Forms2 of RingRules {
   always windowFree: forall n in alive: if ringToken(n) is Some(t) then t.seq > 0 or t.fcc == 0 else true
   leadsTo settles: true ~> forall a in alive: atRest(a, [b for b in alive where connected(a, b)])
   fair weak deliver, timers
-  expect holds, distinct 7_184
+  expect holds
 }
 /// Any one datagram is lost.
 model Forms2Lossy of Forms2 {
   world {
     links datagram, lossy <= 1, delay 0s .. 0s
   }
-  expect holds, distinct 39_127
+  expect holds
 }
 /// Any one datagram arrives twice.
 model Forms2Duplicating of Forms2 {
   world {
     links datagram, duplicating <= 1, delay 0s .. 0s
   }
-  expect holds, distinct 43_473
+  expect holds
 }
 /// A lone node is killed twice at any point of the formation, and may restart with its stored ring sequence number.
 model Forms1Killed of Forms2 {
   nodes 1
   world { kills <= 2 }
   within unfinished: not 1.up or 1.myHop < 5 or not atRest(nodes[0], nodes)
-  expect holds, distinct 1_296
+  expect holds
 }
 
 /// The network splits while a message is on its way, and may heal. The next ring recovers the message.
@@ -80,12 +80,12 @@ model Recovers2 of Forms2 {
   within formedFirst: healed or 1.said > 0
   leadsTo settles: 1.said > 0 ~> forall a in alive: atRest(a, [b for b in alive where connected(a, b)])
   sometimes recovered: exists n in nodes: exists _, m in n.recoveryStore: m.from != n.id
-  expect holds, distinct 278_168
+  expect holds
 }
 /// The message is safe, so a node that is left alone delivers it in the transitional configuration.
 model RecoversSafe2 of Recovers2 {
   nodes { Evs { safe: true } }
-  expect holds, distinct 368_168
+  expect holds
 }
 
 /// Either member of a ring is killed at any point of a step, and may restart before or after the other has noticed.
@@ -96,7 +96,7 @@ model Reforms2Killed of Forms2 {
   }
   begins formed: forall n in nodes: n.together
   sometimes rejoined: forall n in nodes: n.up and n.together and n.stored > 5
-  expect holds, distinct 59_149
+  expect holds
 }
 
 /// A disk whose saves take longer than a join.
@@ -125,7 +125,7 @@ model ReformsDeployed of Reforms2Killed {
     Talker { all: nodes }
   }
   always fewRings: forall n in nodes: n.highestRingSeq <= 170
-  expect holds, distinct 73_805
+  expect holds
 }
 
 /// A message or a token is lost on a formed ring, which repairs that by itself.
@@ -139,5 +139,5 @@ model RepairsLoss of ReformsDeployed {
   always ringStays: forall n in nodes: n.Evs.phase == Operational
   sometimes rejoined: true
   sometimes heard: forall n in nodes: n.Evs.delivered == 1
-  expect holds, distinct 8_831
+  expect holds
 }

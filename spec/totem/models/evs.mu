@@ -50,7 +50,7 @@ model Evs2 of RingRules {
   /// A node is a member of the ring that it has installed.
   always inIt: forall n in alive: n.phase == Operational implies n.id in n.members
   sometimes together: forall n in nodes: n.phase == Operational and n.members == { 1, 2 }
-  expect holds, distinct 75_844
+  expect holds
 }
 
 // ---------------------------------------------------------------- with faults
@@ -60,7 +60,7 @@ model Evs2Lossy of Evs2 {
   world {
     links datagram, lossy <= 1
   }
-  expect holds, distinct 426_251
+  expect holds
 }
 
 /// One datagram is duplicated.
@@ -68,26 +68,26 @@ model Evs2Duplicating of Evs2 {
   world {
     links datagram, duplicating <= 1
   }
-  expect holds, distinct 242_323
+  expect holds
 }
 
 /// A node stops, also within a step, and starts again with what it had on disk.
 model Evs2Crash of Evs2 {
   world { crashes <= 1  restarts }
-  expect holds, distinct 269_202
+  expect holds
 }
 
 /// A node restarts at once, while its old messages are still in flight.
 model Evs2Reboot of Evs2 {
   world { reboots <= 1 }
-  expect holds, distinct 487_484
+  expect holds
 }
 
 /// The network splits in two and heals.
 model Evs2Split of Evs2 {
   world { partitions <= 1 }
   sometimes apart: exists n in nodes: n.phase == Operational and n.members == { n.id } and not healed
-  expect holds, distinct 1_608_691
+  expect holds
 }
 
 // ---------------------------------------------------------------- joins that are late
@@ -121,5 +121,5 @@ model Evs2Late of Evs2 {
   nodes { seqnoUnchanged: 100 }
   monitors RingIds, Kept
   within hops: forall n in nodes: n.myHop <= 8
-  expect holds, distinct 43_057
+  expect holds
 }

@@ -59,7 +59,7 @@ model FragmentsLossy of Forms2 {
   always whole: forall n in nodes: n.read == [] or n.read == letters
   leadsTo settles: 1.wrote ~> forall a in nodes: atRest(a, [b for b in nodes where connected(a, b)])
   leadsTo arrives: 1.wrote ~> 1.read == letters and (2.read == letters or exists n in nodes: n.parted)
-  expect holds, distinct 7_520
+  expect holds
 }
 
 /// The network splits, and may heal.
@@ -70,5 +70,5 @@ model FragmentsSplit of FragmentsLossy {
   }
   within writtenFirst: healed or 1.wrote
   sometimes spansRings: 2.together and 2.ring.seq > 5 and exists _, open in 2.open: open.parts != []
-  expect holds, distinct 142_099
+  expect holds
 }

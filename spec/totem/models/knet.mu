@@ -133,7 +133,7 @@ model KnetLossy {
   monitors Deliveries
   within pings: 1.clock <= 2 and 2.clock <= 2
   sometimes all: size(Deliveries.delivered) == 3
-  expect holds, distinct 94_896
+  expect holds
 }
 
 /// Copies of a ping and of a message come after the next ping.
@@ -145,7 +145,7 @@ model KnetLate of KnetLossy {
   }
   within pings: 1.clock <= 2 and 2.clock <= 1
   sometimes all: Deliveries.delivered != {}
-  expect holds, distinct 8_197
+  expect holds
 }
 
 /// Numbers wrap after 7, and the sender pings at every third.
@@ -158,7 +158,7 @@ model KnetWraps of KnetLossy {
   }
   within pings: 1.clock <= 3 and 2.clock <= 1
   sometimes all: size(Deliveries.delivered) == 9
-  expect holds, distinct 8_853
+  expect holds
 }
 
 /// Either node restarts. Datagrams in flight keep their order.
@@ -169,7 +169,7 @@ model KnetRestart of KnetLossy {
   }
   within pings: 1.clock <= 3 and 2.clock <= 2
   sometimes anew: 1.startStamp > 0 and 1.seq == 1 and size(Deliveries.delivered) == 3
-  expect holds, distinct 21_092
+  expect holds
 }
 
 /// If a node restarts before any ping has reported its messages, the peer misses the restart and discards its first new messages.
@@ -193,7 +193,7 @@ model KnetNoticesRestart {
   always noticed:
     forall peer, ping in 2.lastPing: ping.stamp >= 1.startStamp + 2 implies 2.windows[peer].newest <= 1.seq
   sometimes afterLoss: Deliveries.lost and 1.uttered in Deliveries.delivered
-  expect holds, distinct 121_307
+  expect holds
 }
 
 /// A duplicate that arrives after a restart is delivered again. Unlike those of `totem/envelope`, knet's frames carry no session.
@@ -223,7 +223,7 @@ model KnetActive {
   within pings: 1.clock <= 3 and 2.clock <= 3
   always carried: not Deliveries.wasted
   sometimes all: size(Deliveries.delivered) == 2 and 1.usable[2] == [1]
-  expect holds, distinct 14_728
+  expect holds
 }
 
 /// One link is used at a time. Messages are lost only between the cut and its detection.
@@ -232,13 +232,13 @@ model KnetPassive of KnetActive {
   nodes hearer { Links { mode: Passive } }
   always carried: Deliveries.wasted implies 0 in 1.unplugged
   monitors Deliveries, OnlyOverLinksThatAreUp
-  expect holds, distinct 11_444
+  expect holds
 }
 model KnetRoundRobin of KnetPassive {
   nodes talker { Links { mode: RoundRobin } }
   nodes hearer { Links { mode: RoundRobin } }
   sometimes turned: 1.usable[2] == [1, 0]
-  expect holds, distinct 10_672
+  expect holds
 }
 
 monitor OnlyOverLinksThatAreUp {
@@ -271,7 +271,7 @@ model KnetComesUp {
   within pings: 1.clock <= 7 and 2.clock <= 1
   always comesUp: get(1.pings, 0) ?? 0 >= 5 implies Rises.wasUp
   always notAtOnce: get(1.usable, 2) == Some([0]) implies 1.clock >= 1.startStamp + 2
-  expect holds, distinct 67_972
+  expect holds
 }
 
 /// Whether node 1 has had its link up since it started, or since the link was plugged in.
@@ -339,7 +339,7 @@ model KnetMtu {
   fair strong timers
   always exact: 1.steady and 1.searches == {} implies values(1.mtu) == [1.width]
   always eventually found: 1.steady and 1.searches == {}
-  expect holds, distinct 4_392
+  expect holds
 }
 
 // ------------------------------------------------------------------ a new key
@@ -405,5 +405,5 @@ model KnetRekey {
   monitors Opens
   always asDecided: forall n in nodes: n.sealing == get(n.using, n.Keyholder.config.peer) ?? n.oldest
   sometimes done: forall n in nodes: n.held == { 2 }
-  expect holds, distinct 1_592
+  expect holds
 }

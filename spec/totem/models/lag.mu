@@ -56,7 +56,7 @@ model HungDisks {
   within firstSurvives: 1.up
   always numbersLeft: 1.up implies 1.highestRingSeq + 4 <= 1.reserved
   sometimes jumped: 1.up and 1.ring.seq > 42 and 1.reserved == 65 and 1.phase == Operational
-  expect holds, distinct 29_089
+  expect holds
 }
 
 /// The reservation of the start is too small for the first ring.
@@ -70,7 +70,7 @@ model SlowDisks {
   within rings: forall n in nodes: n.highestRingSeq <= 9 and n.myHop <= 9
   always createsReserved: forall n in nodes: n.ring.rep == n.id and n.ring.seq > 1 implies n.ring.seq <= n.flushed
   sometimes formed: exists n in nodes: size(n.members) == 2
-  expect holds, distinct 115_117
+  expect holds
 }
 
 signal PlanBegins
@@ -131,7 +131,7 @@ model Lagging2 {
   always agreed: (forall n in nodes: not n.syncing and size(n.current) == 2) implies 1.quorate and 2.quorate
   sometimes ringBehind: size([one for one in 2.undelivered where one is RegularEvent(_, _)]) == 2
   sometimes quorate: forall n in nodes: n.quorate
-  expect holds, distinct 323_558
+  expect holds
 }
 
 stack Stalling = Evs, Totempg, Runtime
@@ -162,5 +162,5 @@ model StalledNode {
   within hops: not 2.halted and forall n in nodes: n.myHop <= 30 and n.highestRingSeq <= 13
   always toldOrHalted: 2.told == 2.members or 2.mayLag or 2.halted
   sometimes halts: 2.halted
-  expect holds, distinct 212_851
+  expect holds
 }

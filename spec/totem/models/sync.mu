@@ -42,5 +42,5 @@ model SyncTurns {
   }
   always activatedAfterAll: no n in nodes: n.early
   always allActivated: forall n in nodes: n.finished and n.activated == (if 1 in n.view then [2, 5] else [5])
-  expect holds, distinct 3
+  expect holds
 }

@@ -40,7 +40,7 @@ base model WideRingRules of RingRules {
   sometimes recovered: exists _, m in 3.recoveryStore: m.body is Old(_)
 }
 model WideRing of WideRingRules {
-  expect holds, distinct 1_531_881
+  expect holds
 }
 
 /// For the nightly run: a datagram is lost as well.

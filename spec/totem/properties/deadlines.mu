@@ -45,5 +45,5 @@ model FormsAlone {
   always fewRings: forall n in nodes: n.highestRingSeq <= 40
   /// A node that finds no other forms a ring of its own. Each attempt with other nodes ends by a timer of `Evs`.
   leadsTo ringForms for n in alive: isFormingAlone(n) ~> not (n.up and isFormingAlone(n)) within ownRounds(n)
-  expect holds, distinct 7_984
+  expect holds
 }

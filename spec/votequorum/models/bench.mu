@@ -94,7 +94,7 @@ model OneOfThree of FirstOfThree {
     operator FormRing(seq in { 1 }, members in memberships(), expected in { 3 }) at any node <= 2
   }
   always byMajority: 1.quorate == (size(1.current) > 1)
-  expect holds, distinct 13
+  expect holds
 }
 
 /// Another member registers the device and renames it, so this node can register it only under the new name.
@@ -110,5 +110,5 @@ model DeviceRenamed of OneOfThree {
   }
   always takesNewName: no output in 1.recorded: output is Answers(Register, Exists)
   sometimes registers: 1.registered
-  expect holds, distinct 5
+  expect holds
 }

@@ -6,44 +6,44 @@ use votequorum/models/conf: Conf, Uniqueness
 /// A plain majority never has two quorate partitions, and regains quorum when enough nodes are connected.
 model Majority3 of Conf {
   world { partitions <= 2  crashes <= 2 }
-  expect holds, distinct 3_806
+  expect holds
 }
 /// After the faults end, all nodes are eventually up and quorate.
 model Majority3Regains of Majority3 {
   always eventually whole: forall n in nodes: n.up and n.quorate
   fair weak restarts, heal
-  expect holds, distinct 3_806
+  expect holds
 }
 model Majority5 of Conf {
   nodes 5
   world { partitions <= 1  crashes <= 1 }
-  expect holds, distinct 45_694
+  expect holds
 }
 model Weighted of Conf {
   nodes { votes: { n: if n == 1 then 3 else 1 for n in nodes } }
   world { partitions <= 2  crashes <= 1 }
-  expect holds, distinct 1_254
+  expect holds
 }
 
 /// A tie-breaker is safe for one split, boots included, as long as it is the lowest or the highest node.
 model TieBreakerOnce of Uniqueness {
   nodes 4 { tieBreaker: Lowest }
   world { partitions <= 1  crashes <= 0 }
-  expect holds, distinct 471
+  expect holds
 }
 
 /// Checks the tie-breaker's guard: two of five nodes are half after rounding, but the other three may have quorum.
 model TieBreakerGuard of Uniqueness {
   nodes 5 { tieBreaker: Lowest, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 0 }
-  expect holds, distinct 2_802
+  expect holds
 }
 
 /// When an even number of nodes splits in the middle, neither half is quorate.
 model Even of Uniqueness {
   nodes 4
   world { partitions <= 1  crashes <= 0 }
-  expect holds, distinct 454
+  expect holds
 }
 
 /// With wait_for_all, no node is quorate before it has seen all nodes.
@@ -51,7 +51,7 @@ model WaitsForAll of Uniqueness {
   nodes { waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 1 }
   always everybodyFirst: no n in alive: n.quorate and size(n.known) + size(n.departed) < 3
-  expect holds, distinct 352
+  expect holds
 }
 
 // ---------------------------------------------------------------- expected violations

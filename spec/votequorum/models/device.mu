@@ -24,7 +24,7 @@ model Device4 of DeviceConf {
   /// The device's votes are counted by the nodes that were granted them.
   always counted: forall n in members: n.up implies n.total == size(n.current) + (if casts(n) then n.deviceVotes else 0)
   sometimes halfActs: exists n in members: n.up and n.quorate and size(n.current) == 2
-  expect holds, distinct 2_673
+  expect holds
 }
 
 /// The device has one vote less than the nodes, as with the lms algorithm. A single node keeps quorum with the arbiter.
@@ -39,7 +39,7 @@ model DeviceLast3 of DeviceConf {
     forall a, b in members: a.up and b.up and a.current == b.current implies casts(a) == casts(b)
   always settled: forall n in members: n.up implies not n.syncing
   sometimes lastActs: exists n in members: n.up and n.quorate and size(n.current) == 1
-  expect holds, distinct 3_009
+  expect holds
 }
 /// Each node counts the device's votes by its own connection, so two members of one view can disagree on quorum.
 model DeviceUnreached of DeviceLast3 {

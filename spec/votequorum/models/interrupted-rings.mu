@@ -12,7 +12,7 @@ model Majority3GivenUp of Conf {
     crashes <= 1
     abandoned <= 1
   }
-  expect holds, distinct 21_589
+  expect holds
 }
 
 /// With wait_for_all, an interrupted membership change leaves one member of a view quorate and another waiting.
@@ -35,7 +35,7 @@ model Majority3InTurn of Conf {
     partitions <= 2
     crashes <= 1
   }
-  expect holds, distinct 4_416
+  expect holds
 }
 
 /// With last_man_standing and three nodes, no node keeps quorum alone. Only a majority starts the window, and a node that is alone when
@@ -49,7 +49,7 @@ model LastOfThree of Uniqueness {
     restarts <= 0
   }
   sometimes shrinks: exists n in alive: n.quorate and n.known[n.id].expected == 2
-  expect holds, distinct 2_129
+  expect holds
 }
 /// Between a new view and its own `NodeInfo`, a node still has the quorum of the previous view. If its window expires then, it counts
 /// only itself and keeps quorum.

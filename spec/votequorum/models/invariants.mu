@@ -71,14 +71,14 @@ model Kept of Conf {
   always enough: forall n in alive: n.quorate and not n.syncing implies n.quorum <= votesHere(n)
   always covers: forall n in alive: not n.syncing implies votesHere(n) <= expectedBy(n)
   always onlyMembers: forall n in alive: membersOf(n) subset n.current + { n.id }
-  expect holds, distinct 388
+  expect holds
 }
 /// wait_for_all satisfies them too, except that it waits again after a loss of quorum.
 model KeptWaiting of Kept {
   nodes { waitForAll: Some(true) }
   always quiet: no n in alive: n.waiting and n.quorate
   always majorityRecovers: forall n in alive: n.quorate implies size(n.known) + size(n.departed) == 3
-  expect holds, distinct 352
+  expect holds
 }
 /// last_man_standing with wait_for_all lowers quorum, as documented. After one split and one crash, at most one partition is quorate,
 /// and consecutive quorate views overlap.
@@ -90,7 +90,7 @@ model KeptShrinking of Uniqueness {
   always enough: forall n in alive: n.quorate and not n.syncing implies n.quorum <= votesHere(n)
   always covers: forall n in alive: not n.syncing implies votesHere(n) <= expectedBy(n)
   sometimes shrinks: exists n in alive: n.quorate and expectedBy(n) == 2
-  expect holds, distinct 1_060
+  expect holds
 }
 /// Each node has its own last_man_standing_window. Members disagree while it has expired on only some of them.
 model ShrinksApart of KeptShrinking {
@@ -112,5 +112,5 @@ model KeptTies of Uniqueness {
     forall n in alive:
       n.quorate and not n.syncing
         implies n.quorum <= votesHere(n) or 2 * votesHere(n) == expectedBy(n) and 4 in n.current
-  expect holds, distinct 440
+  expect holds
 }

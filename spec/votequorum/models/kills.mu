@@ -78,7 +78,7 @@ model VotersKilled {
     forall n in voters: n.up and n.quorate and not n.syncing and size(n.current) == size(voters)
   sometimes rejoined: exists s in sequencer: s.seq == size(voters) + 2
   fair weak deliver, restarts
-  expect holds, distinct 41_709
+  expect holds
 }
 
 /// One of three quorate nodes is killed, and the other two keep quorum throughout.
@@ -86,7 +86,7 @@ model VotersKilled3 of VotersKilled {
   nodes voters: 3 { VoterPort { sequencer: 4 } }
   begins formed: forall n in voters: size(n.current) == 3 and not n.syncing
   always survivorsKeep: size([n.id for n in voters where n.up and n.quorate]) >= 2
-  expect holds, distinct 57_689
+  expect holds
 }
 
 /// A reload raises the expected votes, and a node is killed and restarts with its old file and its stored votes.
@@ -100,7 +100,7 @@ model VotersKilledTracking of VotersKilled {
   always restartsTracked:
     forall n in voters: n.up and n.current == {} implies n.known[n.id].expected >= get(TrackedVotes.most, n.id) ?? 0
   sometimes restored: 2.up and 2.current == {} and 2.known[2].expected == 3
-  expect holds, distinct 11_049
+  expect holds
 }
 
 /// The stored votes are no lower bound while a node runs. As in corosync, an inquorate node adopts the expected votes of any quorate

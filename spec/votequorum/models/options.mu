@@ -33,14 +33,14 @@ model Downscale of Together {
   sometimes shrinks:
     exists n in alive:
       size(n.known) + size(n.departed) == 3 and n.quorate and n.known[n.id].expected == 2 and n.barrier == 3
-  expect holds, distinct 958
+  expect holds
 }
 /// The same, but a leaving node stops at once, as a real daemon does within milliseconds.
 model Departs of Downscale {
   world {
     gone after Leave
   }
-  expect holds, distinct 1_123
+  expect holds
 }
 /// corosync 3.1 goes below the configured value.
 model DownscaleOfCorosync of Downscale {
@@ -84,7 +84,7 @@ model Tracking of Uniqueness {
   nodes 2 { votes: { 1: 2, 2: 1 }, expectedVotes: Some(2), expectedVotesTracking: true, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 2 }
   monitors Formed, Remembering
-  expect holds, distinct 145
+  expect holds
 }
 /// corosync 3.1 does not persist the tracked value, which here is one that an operator has set.
 model TrackingOfCorosync of Tracking {
@@ -106,7 +106,7 @@ model TrackingOfCorosync of Tracking {
 model Heavy of Uniqueness {
   nodes 2 { votes: { n: 300 for n in nodes } }
   world { partitions <= 1  crashes <= 0 }
-  expect holds, distinct 16
+  expect holds
 }
 /// corosync keeps quorum in eight bits: 301 is 45.
 model HeavyOfCorosync of Heavy {
@@ -140,7 +140,7 @@ model TooFew of Uniqueness {
     operator SetExpectedVotes(expected in { 0, 1 }) at any node <= 1
   }
   monitors Formed, Refusing
-  expect holds, distinct 29
+  expect holds
 }
 /// Votes are raised while some nodes are partitioned away. These keep their expected votes, and do not adopt those of inquorate peers.
 model Revoted of Uniqueness {
@@ -161,7 +161,7 @@ model RevotedTogether of Together {
   within whole: (forall n in nodes: n.up) or forall n in alive: n.known[n.id].votes == 1
   always agreed: forall a, b in alive: a.current == b.current implies a.quorate == b.quorate and a.quorum == b.quorum
   sometimes heavy: exists n in alive: n.quorum == 3
-  expect holds, distinct 59
+  expect holds
 }
 /// After cancel_wait_for_all, quorum still needs a majority.
 model Cancelled of Uniqueness {
@@ -173,7 +173,7 @@ model Cancelled of Uniqueness {
   }
   always quiet: no n in alive: n.waiting and n.quorate
   sometimes early: exists n in alive: n.quorate and size(n.known) + size(n.departed) == 2
-  expect holds, distinct 218
+  expect holds
 }
 
 // ---------------------------------------------------------------- reloads
@@ -188,7 +188,7 @@ model Grows of Together {
     }, succeeded in { true }) at any node <= 2
   }
   always waitsAsPair: forall n in alive: n.waiting implies n.settings.twoNode
-  expect holds, distinct 745
+  expect holds
 }
 /// A reload that failed changes nothing.
 model ReloadFails of Together {
@@ -198,7 +198,7 @@ model ReloadFails of Together {
     }, succeeded in { false }) at any node <= 1
   }
   always unchanged: forall n in alive: n.quorum <= 2 and not n.settings.twoNode
-  expect holds, distinct 9
+  expect holds
 }
 /// A reload does not restart wait_for_all.
 model ReloadWaits of Together {
@@ -210,7 +210,7 @@ model ReloadWaits of Together {
     }, succeeded in { true }) at any node <= 1
   }
   always quiet: no n in alive: n.waiting and n.quorate
-  expect holds, distinct 111
+  expect holds
 }
 /// A tie-breaker that was off in an odd cluster is on when the cluster is even.
 model Evens of Uniqueness {
@@ -237,14 +237,14 @@ model Evens of Uniqueness {
         and size(b.known) == 2
         and size(a.settings.votes) == 2
         and size(b.settings.votes) == 2
-  expect holds, distinct 78
+  expect holds
 }
 
 /// A tie-breaker disables two_node.
 model PairTieBreaker of Uniqueness {
   nodes 2 { twoNode: true, tieBreaker: Lowest }
   world { partitions <= 1  crashes <= 0 }
-  expect holds, distinct 17
+  expect holds
 }
 
 // ---------------------------------------------------------------- a quorum device
@@ -287,7 +287,7 @@ model Device2 of Uniqueness {
   always enough: forall n in alive: n.quorate and not n.syncing implies n.quorum <= 2
   sometimes alone: exists n in alive: n.quorate and n.current == { n.id } and not n.syncing
   sometimes waitsForIt: exists n in alive: n.syncing
-  expect holds, distinct 2_049
+  expect holds
 }
 /// A device that votes for two partitions makes both quorate.
 model DeviceTwice of Device2 {
@@ -312,7 +312,7 @@ model MasterWins of Device2 {
         implies a.quorate == b.quorate
   always enough: true
   sometimes alone: exists n in alive: n.quorate and not n.syncing
-  expect holds, distinct 4_693
+  expect holds
 }
 
 /// Messages may come from unknown nodes.
@@ -324,7 +324,7 @@ model Strangers of Together {
       NodeInfo(about: Some(2), votes: 1, expected: 1, flags: {})
     }, from in { 2, 3 }) at any node <= 2
   }
-  expect holds, distinct 8
+  expect holds
 }
 /// An inquorate node adopts the device's votes from a quorate node, even if they are fewer than its own value.
 model Believing of Together {
@@ -342,5 +342,5 @@ model Believing of Together {
   sometimes acts: exists n in alive: 2 in keys(n.known)
   eventually believed: exists n in alive: n.deviceVotes == 1
   fair weak restarts, operators
-  expect holds, distinct 4
+  expect holds
 }

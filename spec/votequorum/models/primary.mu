@@ -62,13 +62,13 @@ model Primary3 {
   }
   monitors PrimaryComponents
   sometimes parted: exists n in alive: n.quorate and size(n.current) == 2
-  expect holds, distinct 4_122
+  expect holds
 }
 /// Four nodes, one of them with two votes.
 model Primary4 of Primary3 {
   nodes 4 { votes: { n: if n == 1 then 2 else 1 for n in nodes } }
   world { partitions <= 2  crashes <= 1 }
-  expect holds, distinct 36_844
+  expect holds
 }
 /// Messages arrive in any order, and a membership change may be interrupted.
 model PrimaryGivenUp of Primary3 {
@@ -78,19 +78,19 @@ model PrimaryGivenUp of Primary3 {
     crashes <= 1
     abandoned <= 1
   }
-  expect holds, distinct 22_639
+  expect holds
 }
 /// Two complete nodes run Totem, and one of them crashes and restarts.
 model PrimaryTwo of TwoCrash {
   monitors RingIds, PrimaryComponents
-  expect holds, distinct 804_428
+  expect holds
 }
 
 /// Without crashes and interrupted membership changes, the shared node knows of the earlier component.
 model PrimaryCarried of Primary3 {
   world { crashes <= 0 }
   monitors Carried
-  expect holds, distinct 219
+  expect holds
 }
 /// The only node that both components share crashed in between.
 model PrimaryForgets of PrimaryCarried {

@@ -22,7 +22,7 @@ model ReloadsNodelist of Uniqueness {
   always needsMajority: forall n in alive: n.quorate implies 2 * n.total > n.known[n.id].expected
   always wholeIsQuorate: forall n in alive: size(n.current) == 3 implies n.quorate
   sometimes raised: exists n in alive: size(n.current) == 2 and not n.quorate
-  expect holds, distinct 7_682
+  expect holds
 }
 
 /// One node gets a second vote.
@@ -31,7 +31,7 @@ model ReloadsVotes of ReloadsNodelist {
     operator Reload(settings in { listing({ 1: 2, 2: 1, 3: 1 }) }, succeeded in { true }) at any node <= 3
     faults <= 4
   }
-  expect holds, distinct 14_628
+  expect holds
 }
 
 /// A reload needs no quorum. A node that is cut off and loads a nodelist without the others becomes quorate too.

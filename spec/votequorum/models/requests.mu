@@ -19,7 +19,7 @@ model DeviceRequests of Uniqueness {
   always namedWhileRegistered: forall n in nodes: (n.deviceName != None) == (exists m in nodes: m.registered)
   always sameDeviceVotes: forall a, b in nodes: a.deviceVotes == b.deviceVotes
   sometimes shared: forall n in nodes: n.registered
-  expect holds, distinct 69
+  expect holds
 }
 
 /// A node that is shut down leaves, and the others keep quorum.
@@ -34,5 +34,5 @@ model ShutsDown of Uniqueness {
     }
   }
   eventually leaves: not 1.up and 2.quorate and 2.current == { 2, 3 }
-  expect holds, distinct 3
+  expect holds
 }

@@ -1,6 +1,7 @@
 // The checks of a project, as its file `evidence.json` selects them.
 
 import { type Check, scenariosOf, searchOf, walksIn, walksOf } from '../../evidence/checks.ts'
+import { withRecordedCount } from '../../evidence/counts.ts'
 import { type Ledger, warnsOfInvariants } from '../../evidence/ledger.ts'
 import { isLibrary } from '../../lang/library.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
@@ -9,12 +10,14 @@ import { maxDefaultStates, modelsWithoutExpect, timedRuns } from './selection.ts
 
 /** The models that `muster test` would search or simulate, the walks of the ledger, and all scenarios. */
 export function checksOf(program: TProgram, sources: readonly Source[], ledger: Ledger): Check[] {
-  const models = [...modelsOf(program).values()].filter(one => !isLibrary(one))
+  const models = [...modelsOf(program).values()]
+    .filter(one => !isLibrary(one))
+    .map(one => withRecordedCount(one, ledger))
   const plain = modelsWithoutExpect(sources, models)
   const ofModels = models.flatMap(model => {
     const walks = walksIn(ledger, model)
     const isMeant =
-      (model.expect.verdict !== undefined && !model.isBase) || (plain.includes(model) && walks.length === 0)
+      !model.isBase && (model.expect.verdict !== undefined || (plain.includes(model) && walks.length === 0))
     if (model.world.running) return isMeant && walks.length === 0 ? [walksOf(model, timedRuns)] : walks
     return isMeant ? [searchOf(model), ...walks] : walks
   })

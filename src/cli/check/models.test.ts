@@ -3,15 +3,16 @@ import { exploreModel } from '../../explore-runner/explore-models.ts'
 import { isStale } from '../../lang/mutate.ts'
 import { closure, linkMachines, loadSpecs, modelsOf } from '../../spec-loader/load.ts'
 import { nightly, thorough } from '../../testing/random.ts'
+import { countedModels } from '../../testing/shipped.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
 const { program, sources } = await loadSpecs()
 if (!program) throw new Error('the specs have errors: muster check says which')
 const machineOf = await linkMachines(program)
 
-/** Small models suffice to test `expect`. `.ci/run` and `.ci/nightly` check the others with `muster check --expect`. */
+/** Small models suffice to test `expect`. `.ci/run` and `.ci/nightly` check the others with `muster evidence`. */
 const largest = thorough ? 200 : 30
-const models = [...modelsOf(program).values()].filter(
+const models = countedModels(program).filter(
   ({ expect, world }) =>
     expect.verdict !== undefined && (expect.distinct ?? largest + 1) <= largest && world.faults.abandoned === 0,
 )
@@ -30,6 +31,32 @@ describe('the shipped models', () => {
         !monitors.some(one => ['SoundPlans', 'NoFailedPlan'].includes(one.name)),
     )
     expect(blind.map(one => one.name)).toEqual([])
+  })
+
+  // On these stacks, no agent starts anything, or the nodes change their ids. Their own properties judge the machines.
+  const withoutGate = ['ListedNode', 'SiteNode', 'InstalledNode']
+  const ofController = countedModels(program).filter(
+    ({ expect, groups }) =>
+      expect.verdict !== undefined &&
+      groups.some(({ stack }) => stack.machines.some(one => one.name === 'Controller')) &&
+      !groups.some(({ stack }) => withoutGate.includes(stack.name)),
+  )
+
+  test('check that the gate covers the resources that really run, with the real Inheritance', () => {
+    expect(ofController.length).toBeGreaterThan(250)
+    const lacking = ofController.filter(
+      ({ properties, groups }) =>
+        !properties.some(one => one.name === 'covers' && one.text.includes('suspects(')) ||
+        !groups.some(({ stack }) => stack.machines.some(one => one.name === 'Inheritance')),
+    )
+    expect(lacking.map(one => one.name)).toEqual([])
+  })
+
+  test('state a number of states only if they are published algorithms, and have a recorded one otherwise', () => {
+    const own = [...modelsOf(program).values()].filter(one => !one.module.startsWith('examples/'))
+    expect(own.filter(one => one.expect.distinct !== undefined).map(one => one.name)).toEqual([])
+    const exhaustive = countedModels(program).filter(one => one.expect.verdict === 'holds' && !one.world.running)
+    expect(exhaustive.filter(one => one.expect.distinct === undefined).map(one => one.name)).toEqual([])
   })
 
   test('two-phase commit has the counts that TLC and Stateright give', async () => {
@@ -67,7 +94,13 @@ const sample = [...machines].flatMap(machine =>
     .filter(one => one.machine.name === machine && !slow.includes(one.name))
     .filter(({ file }, i) => i % (file.startsWith('spec/cluster/') ? 6 : 3) === 0),
 )
-const mutants = nightly ? all : thorough ? sample : all.filter(({ name }) => quick.includes(name))
+/** They show that the searches notice a blind gate, and a split brain behind a device that only isolates. */
+const always = all.filter(({ name }) => ['GateWithoutRoles', 'TrustsEarlierFencing'].includes(name))
+const mutants = nightly
+  ? all
+  : thorough
+    ? [...new Set([...sample, ...always])]
+    : all.filter(({ name }) => quick.includes(name))
 
 describe('the named mutants', () => {
   test('include at least as many as the quick selection', () =>

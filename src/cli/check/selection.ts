@@ -1,8 +1,10 @@
 import path from 'node:path'
+import { withRecordedCount } from '../../evidence/counts.ts'
+import { readLedger } from '../../evidence/ledger.ts'
 import { readNamedText, statsOf } from '../../formats/input/files.ts'
 import { isLibrary } from '../../lang/library.ts'
 import type { TModel, TScenario } from '../../lang/typed.ts'
-import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../spec-loader/load.ts'
+import { modelsOf, packageRoot, readSources, type Source, type Specs, specFolder } from '../../spec-loader/load.ts'
 import { unknownModelMessage } from '../../spec-loader/no-model.ts'
 
 /** The models and scenarios that one call of `muster check` runs. */
@@ -20,6 +22,8 @@ interface Targets {
   readonly nightly: boolean
   /** An option requires exactly one model, so a name selects it instead of adding to the models of the files. */
   readonly single?: boolean
+  /** The folder of the specs, if it is not the usual one. */
+  readonly spec?: string | undefined
 }
 
 /** Shipped models with more states than this run only by name, or with `--nightly`. */
@@ -31,9 +35,13 @@ export const timedRuns = 20
  * Selects the models of the given files and names; if a named model is in one of the files, only the named models. Without targets, it
  * selects all models of the user, and the shipped ones with an expected verdict. A `base model` is selected only by its name.
  */
-export function selectModels(specs: Specs, { files, names, nightly, single }: Targets): Selection | string {
+export function selectModels(specs: Specs, { files, names, nightly, single, spec }: Targets): Selection | string {
   const program = specs.program as NonNullable<Specs['program']>
-  const all = modelsOf(program)
+  // A file may lie outside the project, and use the name of one of its models.
+  const ledger = files.length === 0 ? readLedger(path.join(spec ?? specFolder(), 'evidence.json')) : undefined
+  const all = new Map(
+    [...modelsOf(program)].map(([name, one]) => [name, ledger ? withRecordedCount(one, ledger) : one]),
+  )
   const unknown = names.find(name => !all.has(name))
   if (unknown !== undefined && statsOf(unknown)?.isFile())
     return `${unknown} is no spec, configuration or status that Muster knows; logs go to muster conform`

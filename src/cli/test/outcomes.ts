@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { report } from '../../../conformance/checker/traces/report.ts'
 import { type Check, observe, walksIn } from '../../evidence/checks.ts'
+import { withRecordedCount } from '../../evidence/counts.ts'
 import { Instrumented } from '../../evidence/instrumented.ts'
 import { readLedger, warnsOfInvariants } from '../../evidence/ledger.ts'
 import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
@@ -54,7 +55,7 @@ export async function* outcomesOf(
   const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
   const ledger = readLedger(file)
   if (typeof ledger === 'string') yield { suite: 'project', name: file, status: 'skipped', title: `${file}: ${ledger}` }
-  for (const model of own.flatMap(one => one.models)) {
+  for (const model of own.flatMap(one => one.models).map(one => withRecordedCount(one, ledger))) {
     const named = { suite: 'models', name: model.name, at: { file: relative(model.file), line: model.span.line } }
     const skipped = (why: string): Outcome => ({ ...named, status: 'skipped', title: `model ${model.name}: ${why}` })
     const walks = model.expect.verdict === undefined && typeof ledger !== 'string' ? walksIn(ledger, model) : []

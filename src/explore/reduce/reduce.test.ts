@@ -5,6 +5,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import type { TMachine, TModel } from '../../lang/typed.ts'
 import { linkMachines, loadSpecs, modelsOf } from '../../spec-loader/load.ts'
 import { thorough, usually } from '../../testing/random.ts'
+import { countedModels } from '../../testing/shipped.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { noLimits } from '../results/report.ts'
@@ -89,7 +90,7 @@ function modelOf(text: string): [TModel, ClosedModel] {
 
 describe('a reduced search', () => {
   // Those with more states are not searched to the end, and those whose clocks run are not searched at all.
-  const searched = [...modelsOf(shipped).values()].filter(
+  const searched = countedModels(shipped).filter(
     ({ expect, world }) =>
       (expect.distinct ?? 0) <= few && !world.running && (thorough || !world.views || (expect.distinct ?? few) <= 100),
   )

@@ -119,7 +119,7 @@ model OnAnyConnection of ConnectionRules {
     operator Lost(peer in { 1, 3 }) at { 1, 3 } <= 1
   }
   within tries: forall p in parents: p.index <= 14
-  expect holds, distinct 391_830
+  expect holds
 }
 
 /// Either parent loses its quorum or regains it, while the ring stays.
@@ -129,7 +129,7 @@ model ParentsOnAnyQuorum of ConnectionRules {
   }
   fair weak deliver
   always eventually followsQuorum: (forall p in parents: p.Parent.quorate) == (3.id in keys(Forwarded.quorate))
-  expect holds, distinct 1_704
+  expect holds
 }
 
 /// One parent with the smallest limits, and a satellite whose process sends large messages and leaves its group.
@@ -148,7 +148,7 @@ model SmallestLog of ConnectionRules {
   fair weak deliver, timers
   always eventually emptied: 2.outbox == [] and 2.id in 1.open
   assume within tries, ring
-  expect holds, distinct 21_322
+  expect holds
 }
 
 /// For steered walks: four ring members, of which one is no parent, with small limits and all commands.

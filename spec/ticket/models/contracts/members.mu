@@ -56,7 +56,7 @@ model ListShrinks of ListRules {
     cuts <= 1
   }
   sometimes retired: 3.agreement.members == listOf({ 2, 3 })
-  expect holds, distinct 149_045
+  expect holds
 }
 
 /// A single member grows to four, with leases from lists of each size.
@@ -70,7 +70,7 @@ model ListGrows of ListRules {
   }
   begins founded: 1.isAgreed
   sometimes grown: 1.agreement.members == listOf({ 1, 2, 3, 4 })
-  expect holds, distinct 36_892
+  expect holds
 }
 
 /// A site is retired, and is then to replace the other one together with a new site. That one first hears of a list without them.
@@ -84,7 +84,7 @@ model ListReturns of ListRules {
   begins founded: forall n in old: n.isAgreed
   always foundedOnce: 4.agreement.version != 2 or 4.agreement.members == listOf(three)
   sometimes returned: 4.agreement.members == listOf({ 2, 3, 4 }) and 4.agreement.version > 3
-  expect holds, distinct 3_565
+  expect holds
 }
 
 /// For steered walks: four members with any files, and with all faults.
@@ -159,7 +159,7 @@ base model LeaseContractRules {
 
 /// The lists of three members change to any of one to three voters, while the owner renews its lease.
 model LeaseOnAnyList of LeaseContractRules {
-  expect holds, distinct 28_931
+  expect holds
 }
 
 /// For steered walks: four members with any lists, delays and faults.

@@ -32,10 +32,10 @@ model QuorumOfThree of Conf {
   always decidedInTime: forall n in alive: n.Sync.phase != Idle or n.id not in QuorumContract.undecided
   always toldTruly: forall n in alive: n.syncing or get(QuorumContract.verdicts, n.id) ?? false == n.quorate
   always byMajority: forall n in alive: n.syncing or n.quorate == (2 * size(n.current) > size(nodes))
-  expect holds, distinct 3_806
+  expect holds
 }
 model QuorumOfFour of QuorumOfThree {
   nodes 4
   world { partitions <= 1  crashes <= 1 }
-  expect holds, distinct 3_664
+  expect holds
 }

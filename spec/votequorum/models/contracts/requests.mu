@@ -191,7 +191,7 @@ model DeviceCalls of CallRules {
       SetsDeviceVotes(2)
     }) at any node <= 3
   }
-  expect holds, distinct 17_178
+  expect holds
 }
 
 /// Any two calls about votes, at three members that wait for all.
@@ -220,5 +220,5 @@ model VoteCalls of CallRules {
     }) at { 1, 2 } <= 2
   }
   always onlyUsableDevice: forall n in alive: n.operable == (n.settings.device == None or not n.settings.twoNode)
-  expect holds, distinct 4_746
+  expect holds
 }
