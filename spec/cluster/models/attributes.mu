@@ -8,14 +8,13 @@ use cluster/messages: Announced, Cluster, RunAgent
 use cluster/attribute-values: AttributeUpdate, AttributeValue
 use cluster/attributes: Attributes, AttributeUpdated, UpdateAttribute
 use cluster/executor: Executor
-use cluster/fence-levels: Topology
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
 use cluster/models/world: FragileDisk
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, LoseToken, Part, Mend, working, Ordered
+use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, LoseToken, Part, Mend, Ordered
 use cluster/models/editor: PromptDisk
 use cluster/models/agents: Trials
 use cluster/models/records: Records
@@ -135,12 +134,7 @@ model ScoreFenced of ControllerRules {
     Replicator { comparesDigests: false }
   }
   nodes strong: 1 of Attributed {
-    RoomPort {
-      room: 3,
-      quorum: 1,
-      all: 2,
-      topology: Topology(levels: [], devices: [working with { name: "foreign" }])
-    },
+    RoomPort { room: 3, quorum: 1, all: 2, isolates: true },
     Controller { initial: frozen(unscored(promotable(sized(2), false))), comparesPlans: false },
     Replicator { comparesDigests: false }
   }
