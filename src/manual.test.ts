@@ -16,8 +16,8 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/changelog.md': 6686,
   'src/docs/check.md': 5750,
   'src/docs/concepts.md': 1950,
+  'src/docs/conform.md': 4780,
   'src/docs/explain.md': 4850,
-  'src/docs/explain/conform.md': 4214,
   'src/docs/fencing.md': 3550,
   'src/docs/findings.md': 2000,
   'src/docs/guarantees.md': 5400,
@@ -46,7 +46,6 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/write/model-checking.md': 3370,
   'src/docs/write/projects.md': 1861,
   'src/docs/write/running.md': 2456,
-  'src/docs/write/trace-validation.md': 1710,
   'src/docs/write/tutorial.md': 1802,
 }
 

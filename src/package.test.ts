@@ -48,7 +48,7 @@ describe('the package', () => {
 
   test('holds the examples that its pages name', () => {
     // The pages on projects name the files of a project.
-    const pages = [...packed].filter(file => file.endsWith('.md') && !file.startsWith('src/docs/write/'))
+    const pages = [...packed].filter(file => file.endsWith('.md') && !/\/(tutorial|projects)\.md$/.test(file))
     const named = pages.flatMap(
       page => text(page).match(/(?<!checker\/)\b(?:conformance\/examples|traces)\/[\w./-]*\w/g) ?? [],
     )

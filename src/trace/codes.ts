@@ -33,7 +33,7 @@ export const traceCodes: Readonly<Record<string, { readonly title: string; reado
   TR007: {
     title: 'A line of a plain trace cannot be parsed',
     explanation:
-      'It names what the spec does not have, or lacks a value. src/docs/write/trace-validation.md says which lines a program ' +
+      'It names what the spec does not have, or lacks a value. src/docs/conform.md says which lines a program ' +
       'writes, and how a mapping (muster conform --map) translates other names.',
   },
 }

@@ -28,5 +28,5 @@ test('a file that spans an upgrade is checked before and after it', async () => 
 
 test('the manual has the rules for the runtime as the checker states them', () => {
   const rows = Object.entries(rules).map(([name, text]) => `| \`${name}\` | ${text} |\n`)
-  expect(readFileSync('src/docs/explain/conform.md', 'utf8')).toContain(`|---|---|\n${rows.join('')}\n`)
+  expect(readFileSync('src/docs/conform.md', 'utf8')).toContain(`|---|---|\n${rows.join('')}\n`)
 })

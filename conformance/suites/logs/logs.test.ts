@@ -109,7 +109,7 @@ describe('muster conform on logs', () => {
     })
   })
   test('prints for the example what the manual shows', async () => {
-    const page = readFileSync(path.join(packageRoot(), 'src/docs/explain/conform.md'), 'utf8')
+    const page = readFileSync(path.join(packageRoot(), 'src/docs/conform.md'), 'utf8')
     const shown = /```text\n(rejected: conformance\/examples\/logs[^`]*)```/.exec(page)?.[1] ?? ''
     const files = ['alpha', 'beta.rejected', 'gamma'].map(name => `conformance/examples/logs/${name}.log`)
     const { text } = await conform(files.map(file => path.join(packageRoot(), file)))

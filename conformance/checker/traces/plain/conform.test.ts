@@ -118,9 +118,9 @@ describe('a crash', () => {
 })
 
 describe('a mapping', () => {
-  const [lines = '', text = ''] = [
-    ...read('../src/docs/write/trace-validation.md').matchAll(/```json\n(.*?)```/gs),
-  ].map(found => found[1])
+  const [lines = '', text = ''] = [...read('../src/docs/conform.md').matchAll(/```json\n(.*?)```/gs)].map(
+    found => found[1],
+  )
 
   test('and the lines on the page are understood', () => {
     expect(verdict([lines])).toBe('accepted')
