@@ -1,5 +1,12 @@
+/*
+ * These scenarios take the commands for the PostgreSQL cluster from the manual, and run them in three user-mode Linux guests with
+ * Debian 12, systemd and Debian's packages. They change the names, the addresses and the fence agent. Because guests are slow,
+ * they also raise the token to 10 s, and multiply the operations' intervals and timeouts by five, so their times do not predict
+ * those of real machines. A client inserts up to ten numbered rows a second through the floating address. Select them with
+ * MUSTER_SCENARIOS='postgresql*' in the suite `guests`.
+ */
+
 import path from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import { packageVersion } from '../../../src/spec-loader/project.ts'
 import type { Guests } from '../../lab/guests/lab.ts'
 import { previousPackage } from '../installed/releases.ts'
@@ -99,9 +106,7 @@ async function follow(lab: Guests, steps: readonly Step[], node: number, other: 
 
 /** The primary begins on g1, and each upgrade of its node moves it on: to a node of the old release, and then to one of the new. */
 async function upgrade(lab: Guests): Promise<string> {
-  const [leave = [], replace = []] = new Section('operate.md', 'Upgrade Muster').blocks('sh', 2).map(stepsOf)
-  const [reference] = new Section('run/upgrade.md', 'One node at a time').blocks('text', 1).map(stepsOf)
-  lab.expect('both pages have the same steps', isDeepStrictEqual(replace, reference))
+  const [leave = [], replace = []] = new Section('upgrade.md', 'One node at a time').blocks('sh', 2).map(stepsOf)
 
   const file = await previousPackage()
   const [, previous = ''] = path.basename(file).split('_')
