@@ -21,7 +21,6 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/fencing.md': 3550,
   'src/docs/findings.md': 2000,
   'src/docs/guarantees.md': 5400,
-  'src/docs/guide/protocols.md': 3630,
   'src/docs/install.md': 3800,
   'src/docs/monitoring.md': 3350,
   'src/docs/nodes.md': 3500,
@@ -40,12 +39,12 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/security.md': 2100,
   'src/docs/sites.md': 7900,
   'src/docs/start.md': 1600,
+  'src/docs/tutorial.md': 3328,
   'src/docs/upgrade.md': 2808,
   'src/docs/write/evidence.md': 2216,
   'src/docs/write/model-checking.md': 3370,
   'src/docs/write/projects.md': 1861,
   'src/docs/write/running.md': 2456,
-  'src/docs/write/tutorial.md': 1802,
 }
 
 const pages = [

@@ -7,15 +7,13 @@ import { expect, onTestFinished, test } from 'vitest'
 import { packageRoot } from '../../src/spec-loader/load.ts'
 import { muster } from '../../src/testing/muster.ts'
 import { nightly, thorough } from '../../src/testing/random.ts'
-
-/** The suite `project` follows these, in a project of its own. */
-const followed = /write.(tutorial|projects)\.md$/
+import { partsOf } from './manual-parts.ts'
 
 /** Commands that run until stopped, or need a cluster, are in `text` blocks and are not run. */
 const pages = [
   'README.md',
   ...readdirSync(path.join(packageRoot(), 'src/docs'), { recursive: true, encoding: 'utf8' })
-    .filter(name => name.endsWith('.md') && !followed.test(name))
+    .filter(name => name.endsWith('.md'))
     .map(name => `src/docs/${name}`),
 ]
 
@@ -28,7 +26,7 @@ interface Example {
 }
 
 function examplesOf(page: string): Example[] {
-  const text = readFileSync(path.join(packageRoot(), page), 'utf8')
+  const text = partsOf(page).rest
   return [...text.matchAll(/^```sh\n([\s\S]*?)^```(?:\n\n```text\n([\s\S]*?)^```)?/gm)].map(
     ([, block = '', quoted = '']) => ({
       page,
@@ -90,10 +88,10 @@ test('the checker finds the counterexample of the first screen in its spec', asy
   expect([status, output]).toEqual([1, shown])
 })
 
-test("the guide's chapter on protocols quotes its example files", () => {
+test('the second part of the tutorial quotes its example files', () => {
   const read = (file: string) => readFileSync(path.join(packageRoot(), file), 'utf8')
   const files = ['draft', 'handover'].map(name => unwrapped(read(`conformance/examples/guide/${name}.mu`)))
-  const blocks = [...read('src/docs/guide/protocols.md').matchAll(/^```mu\n([\s\S]*?)^```/gm)].map(found =>
+  const blocks = [...partsOf('src/docs/tutorial.md').rest.matchAll(/^```mu\n([\s\S]*?)^```/gm)].map(found =>
     unwrapped(found[1]),
   )
   expect(blocks.length).toBeGreaterThan(3)

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../../src/spec-loader/project.ts'
 import { Child } from '../../lab/child.ts'
+import { partsOf } from '../manual-parts.ts'
 
 /** In milliseconds. Only a hung command takes this long. */
 
@@ -17,7 +17,8 @@ export class Reader {
 
   /** Runs the `sh` blocks, writes or patches those with `file=`, and looks for the lines of `text output`. */
   async follow(page: string): Promise<void> {
-    const text = readFileSync(path.join(packageRoot(), page), 'utf8')
+    const text = partsOf(page).followed
+    if (text === '') throw new Error(`${page} has no part to follow`)
     for (const [, info = '', body = ''] of text.matchAll(/^```(.*)\n([\s\S]*?)^```/gm)) {
       const [language, file] = info.split(' file=')
       if (file !== undefined) this.write(file, language === 'diff' ? patched(this.read(file), body) : body)
