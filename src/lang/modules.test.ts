@@ -45,7 +45,7 @@ function outputOf(program: TProgram, module: string): string {
 }
 
 test('the examples of the manual check without warnings, and are formatted', () => {
-  const page = readFileSync(new URL('../docs/reference/modules.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../docs/language.md', import.meta.url), 'utf8')
   const texts = Object.fromEntries(
     [...page.matchAll(/```mu\n\/\/ spec\/(.*)\.mu\n([\s\S]*?)```/g)].map(one => [one[1], one[2]]),
   )

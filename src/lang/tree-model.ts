@@ -113,7 +113,7 @@ export type WorldClause =
       readonly at?: Expr
       readonly where?: Expr
     })
-  /** `views Regular, Multicast, Deliver`: the world is an abstract membership under the stack (src/docs/reference/language.md, "Views"). */
+  /** `views Regular, Multicast, Deliver`: the world is an abstract membership under the stack (src/docs/language.md, "Views"). */
   | (TreeNode & {
       readonly kind: 'views'
       readonly installed: Ident

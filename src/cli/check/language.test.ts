@@ -17,24 +17,22 @@ import { linkMachines, modelsOf, packageRoot } from '../../spec-loader/load.ts'
 import { playScenarios } from './play-scenarios.ts'
 
 /** The examples of the language reference and the guide to model checking are tested, so that they stay correct. */
-const page = readFileSync(path.join(packageRoot(), 'src/docs/reference/language.md'), 'utf8')
+const page = readFileSync(path.join(packageRoot(), 'src/docs/language.md'), 'utf8')
 const guide = readFileSync(path.join(packageRoot(), 'src/docs/write/model-checking.md'), 'utf8')
-const examples = [...(page + guide).matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => ({
+// The examples that name their file form one project, which src/lang/modules.test.ts checks.
+const examples = [...(page + guide).matchAll(/```mu\n(?!\/\/ spec\/)([\s\S]*?)```/g)].map((found, i) => ({
   number: i + 1,
   text: found[1] ?? '',
 }))
 
-const modulesPage = readFileSync(path.join(packageRoot(), 'src/docs/reference/modules.md'), 'utf8')
-const pieces = [...(page + modulesPage).matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`/g)].map(
-  found => found[1] ?? found[2] ?? '',
-)
+const pieces = [...page.matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`/g)].map(found => found[1] ?? found[2] ?? '')
 
 async function searched(program: TProgram, name: string, wanted: readonly string[]) {
   const closed = close(modelsOf(program).get(name) as TModel, program, await linkMachines(program))
   return explore(closed, noLimits, () => {}, wanted, { ...defaultSearchOptions, expand: 'reference' })
 }
 
-describe('src/docs/reference/language.md', () => {
+describe('src/docs/language.md', () => {
   test('has examples', () => {
     expect(examples.length).toBeGreaterThan(5)
   })

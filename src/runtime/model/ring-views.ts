@@ -10,7 +10,7 @@ import { PortError } from '../host/host.ts'
 import { outputSignals, signalOf } from '../host/signals.ts'
 import { messageOf } from './errors.ts'
 
-/** The signals between a stack and the membership under it (src/docs/reference/language.md, "Views"). */
+/** The signals between a stack and the membership under it (src/docs/language.md, "Views"). */
 export interface ViewSignals {
   readonly installed: RecordShape
   readonly multicast: RecordShape

@@ -22,7 +22,7 @@ interface Period {
 
 /**
  * Returns why the abstract membership of a world of views does not permit this history, or `undefined` if it does. This restates "Views"
- * in src/docs/reference/language.md declaratively: each ring has one total order, and each group of members that move on together
+ * in src/docs/language.md declaratively: each ring has one total order, and each group of members that move on together
  * delivers a prefix of it, followed only by the messages of the group's own members.
  */
 export function violation(history: History): string | undefined {
