@@ -23,6 +23,7 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/guarantees.md': 5400,
   'src/docs/install.md': 3800,
   'src/docs/language.md': 7070,
+  'src/docs/models.md': 4717,
   'src/docs/monitoring.md': 3350,
   'src/docs/nodes.md': 3500,
   'src/docs/operate.md': 5030,
@@ -40,8 +41,6 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/start.md': 1600,
   'src/docs/tutorial.md': 3328,
   'src/docs/upgrade.md': 2808,
-  'src/docs/write/evidence.md': 2216,
-  'src/docs/write/model-checking.md': 3370,
   'src/docs/write/projects.md': 1861,
   'src/docs/write/running.md': 2456,
 }

@@ -1,3 +1,13 @@
+/*
+ * Decides which mutants the checks reach.
+ *
+ * A dropped or changed operand of `and` or `or` is reached when the whole chain would have another value, or either version ends
+ * in an error. Another operator or number in a comparison is reached when the comparison would have another result, and a dropped
+ * guard when the guard fails. A dropped assignment, `become` or `cancel` is reached when the statement changes its target, calls a
+ * routine, or ends in an error. `state` for `durable`, or another initial value, is reached when a model has the machine. Any
+ * other mutant is reached when its statement or function runs.
+ */
+
 import { differencesOf } from '../emit/differences.ts'
 import { probesOf } from '../emit/probes.ts'
 import type { Mutant } from '../lang/mutants.ts'

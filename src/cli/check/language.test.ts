@@ -18,7 +18,7 @@ import { playScenarios } from './play-scenarios.ts'
 
 /** The examples of the language reference and the guide to model checking are tested, so that they stay correct. */
 const page = readFileSync(path.join(packageRoot(), 'src/docs/language.md'), 'utf8')
-const guide = readFileSync(path.join(packageRoot(), 'src/docs/write/model-checking.md'), 'utf8')
+const guide = readFileSync(path.join(packageRoot(), 'src/docs/models.md'), 'utf8')
 // The examples that name their file form one project, which src/lang/modules.test.ts checks.
 const examples = [...(page + guide).matchAll(/```mu\n(?!\/\/ spec\/)([\s\S]*?)```/g)].map((found, i) => ({
   number: i + 1,

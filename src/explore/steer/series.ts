@@ -2,6 +2,10 @@
  * Steered walks look for bugs that lie too deep for a search, and are too rare for a plain walk. `features` describes each step, and
  * `rare-states` keeps a state for each feature. Most walks begin at a rare one, some after a shallow search around it. `swarm` gives
  * each walk its own odds. All steps are actions of `Space`, so each counterexample is a run of the model.
+ *
+ * A feature is a condition, a change of a field or a combination of phases. From a rare state, a walk may first try all sequences
+ * of two actions of the node concerned, and aim faults at that node. Each walk leaves out half of the kinds of fault and signal,
+ * and may hold messages back, so that the walks differ from each other.
  */
 
 import type { Random } from '../../core/random.ts'
