@@ -28,6 +28,7 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/nodes.md': 3500,
   'src/docs/operate.md': 5030,
   'src/docs/pacemaker.md': 3600,
+  'src/docs/projects.md': 3508,
   'src/docs/reference/README.md': 1308,
   'src/docs/reference/commands.md': 5907,
   'src/docs/reference/excuses.md': 1630,
@@ -41,8 +42,6 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/start.md': 1600,
   'src/docs/tutorial.md': 3328,
   'src/docs/upgrade.md': 2808,
-  'src/docs/write/projects.md': 1861,
-  'src/docs/write/running.md': 2456,
 }
 
 const pages = [

@@ -5,7 +5,7 @@ import { packageRoot } from '../../src/spec-loader/project.ts'
 /** The suite `project` follows each of these pages up to this heading, in a project of its own. */
 const ends: Readonly<Record<string, string>> = {
   'src/docs/tutorial.md': '## Check your own protocol',
-  'src/docs/write/projects.md': '## Limits and edge cases',
+  'src/docs/projects.md': '## Run your own protocol',
 }
 
 /** Splits a page of the manual into the part that the suite `project` follows, which most pages lack, and the rest. */

@@ -1,4 +1,4 @@
-/** `muster-ha/runtime`: the nodes of a model on real sockets, or in simulated time. See src/docs/write/running.md. */
+/** `muster-ha/runtime`: the nodes of a model on real sockets, or in simulated time. See src/docs/projects.md. */
 export type { App, AppNode } from '../runtime/model/app.ts'
 export { SetupError } from '../runtime/model/errors.ts'
 export { loadModel, type Model, type ModelOptions } from '../runtime/model/model.ts'

@@ -1,5 +1,5 @@
 // `muster-ha/core`: the immutable values of the language (`value.ts`), the interface of a machine's reducer (`machine.ts`), and the
-// step of a node's stack of machines (`stack.ts`). It imports no Node module. src/docs/write/projects.md lists every export.
+// step of a node's stack of machines (`stack.ts`). It imports no Node module. src/docs/projects.md lists every export.
 
 export { type Codec, jsonCodec } from './codec.ts'
 export { configureNode } from './configure-node.ts'

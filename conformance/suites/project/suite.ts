@@ -23,7 +23,7 @@ const nightly = !process.env.MUSTER_NIGHTLY && 'only with MUSTER_NIGHTLY'
 /** Each scenario continues in the folder that the earlier ones left. */
 const scenarios: readonly Scenario[] = [
   { name: 'the tutorial', play: reader => reader.follow('src/docs/tutorial.md') },
-  { name: 'a leader over the library', play: reader => reader.follow('src/docs/write/projects.md') },
+  { name: 'a leader over the library', play: reader => reader.follow('src/docs/projects.md') },
   { name: 'generated code with TypeScript 5 and a bundler', play: bundled },
   {
     name: 'the bundle in a browser',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { spec } from '../../../src/runtime/model/testing/examples.ts'
 import { freeAddresses } from '../../../src/runtime/model/testing/ports.ts'
-import { packageRoot } from '../../../src/spec-loader/load.ts'
+import { partsOf } from '../manual-parts.ts'
 import type { SuiteResult } from '../suite.ts'
 import { Folder } from './folder.ts'
 
@@ -26,7 +26,7 @@ export async function runtime(): Promise<SuiteResult> {
 }
 
 function blocks(language: string): string[] {
-  const page = readFileSync(path.join(packageRoot(), 'src/docs/write/running.md'), 'utf8')
+  const page = partsOf('src/docs/projects.md').rest
   return [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].flatMap(([, of, text = '']) => (of === language ? text : []))
 }
 

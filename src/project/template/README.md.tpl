@@ -18,5 +18,5 @@ Nodes on other machines need a copy of the key `.muster/authkey`, which git igno
 Commit `gen/`, `vendor/` and `package-lock.json` with the rest: CI needs them.
 
 The manual is in the package: [tutorial](node_modules/muster-ha/src/docs/tutorial.md),
-[projects](node_modules/muster-ha/src/docs/write/projects.md), [language](node_modules/muster-ha/src/docs/language.md),
-[editors](node_modules/muster-ha/src/docs/write/projects.md#editors).
+[projects](node_modules/muster-ha/src/docs/projects.md), [language](node_modules/muster-ha/src/docs/language.md),
+[editors](node_modules/muster-ha/src/docs/projects.md#editors).
