@@ -10,7 +10,7 @@ export function median(values: readonly number[]): number {
 }
 
 /** Replaces the text between the markers of one benchmark in a page. */
-export function writeFigures(part: string, lines: readonly string[], page = 'src/docs/benchmarks.md'): void {
+export function writeFigures(part: string, lines: readonly string[], page = 'src/docs/measurements.md'): void {
   const file = path.join(packageRoot(), page)
   const marks = new RegExp(`(<!-- bench ${part} -->\\n)[\\s\\S]*?(<!-- end -->)`)
   writeFileSync(file, readFileSync(file, 'utf8').replace(marks, `$1\n${lines.join('\n')}\n\n$2`))

@@ -19,7 +19,7 @@ const limits = { turns: 3, seconds: 170 } as const
 /** `memory` and `sent` are bytes per state. */
 type Figures = Record<'distinct' | 'wall' | 'cpu' | 'memory' | 'sent', number>
 
-/** Compares MPI ranks with workers and a single process, and writes the table into benchmarks.md. */
+/** Compares MPI ranks with workers and a single process, and writes the table into measurements.md. */
 export async function benchMpi(write: (line: string) => void): Promise<void> {
   const missing = missingForMpi()
   if (missing) return write(`skipped: ${missing}`)

@@ -1,3 +1,11 @@
+/*
+ * `slow_changes` counts new rings, fencings and needless starts while each fsync takes 10 s, and times the acknowledgement of a
+ * change. `failover` and `slow_failover` time a failover on healthy disks, and while each fsync takes 5 s. `costly_plan` counts
+ * new rings during runs of the scheduler that take several CPU seconds on each node. `large` starts 5,000 resources, and measures
+ * what one change then costs, since the scheduler always runs on the whole CIB. `throughput` counts messages of 1 KiB a second,
+ * among nodes that run resources.
+ */
+
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
