@@ -9,7 +9,7 @@ export function seconds(text: string): number {
 }
 
 export const timeout = ['--timeout <seconds>', 'how long to wait (default: 600)', seconds] as const
-export const changeHeading = 'With any change:'
+const changeHeading = 'With any change:'
 
 /** Adds the options that every change of a running cluster has. */
 export function forAnyChange(verb: Verb): Verb {

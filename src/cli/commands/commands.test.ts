@@ -1,10 +1,12 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { leavesOf } from './noun.ts'
 import { commands, program } from './program.ts'
-import { reference } from './testing/reference.ts'
 
-test('the command reference matches the definitions', async () => {
-  await expect(reference()).toMatchFileSnapshot('../../docs/reference/commands.md')
+test('the manual lists every command under its use', () => {
+  const page = readFileSync(new URL('../../docs/commands.md', import.meta.url), 'utf8')
+  const listed = [...page.matchAll(/^- (.*): (.*)$/gm)].map(([, use, names = '']) => [use, names.match(/\w+/g)])
+  expect(listed).toEqual(Object.entries(commands).map(([use, group]) => [use, group.map(one => one.name())]))
 })
 
 test('the help lists every verb under its use', () => {

@@ -29,7 +29,7 @@ function manualPages({ version, about, commands, manual }: Subject): ReadonlyMap
       ...body,
       ...[
         '.SH EXIT STATUS',
-        text(`0 means success, and 4 a wrong command line. ${manual}/reference/commands.md lists all codes.`),
+        text(`0 means success, and 4 a wrong command line. ${manual}/commands.md lists all codes.`),
       ],
       ...['.SH SEE ALSO', ...(name === 'muster' ? [] : ['.BR muster (1)', '.PP']), text(`The manual is in ${manual}.`)],
     ]
