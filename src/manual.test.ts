@@ -11,12 +11,12 @@ const root = path.resolve(import.meta.dirname, '..')
 const budgets: Readonly<Record<string, number>> = {
   'README.md': 1730,
   'src/docs/applications.md': 2250,
-  'src/docs/architecture.md': 3607,
   'src/docs/changelog.md': 6686,
   'src/docs/check.md': 5750,
   'src/docs/commands.md': 430,
   'src/docs/concepts.md': 1950,
   'src/docs/conform.md': 4780,
+  'src/docs/contributing.md': 1809,
   'src/docs/explain.md': 4850,
   'src/docs/fencing.md': 3550,
   'src/docs/findings.md': 2000,

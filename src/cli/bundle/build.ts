@@ -2,6 +2,8 @@
  * A step of the build. It joins the modules of `quick-verbs.ts` into a few scripts, runs some small commands, and keeps the bytecode that
  * V8 compiled for them. It then redirects the compiled `quick-verbs.js` to the bundle. The compiler overwrites that file, so a stale
  * bundle never runs. It also bundles the script of the timeline.
+ *
+ * A command loads only the scripts that it needs. Another release of Node.js ignores the caches of bytecode.
  */
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,34 @@
-/* The interface between the breadth-first search and its engines, and the choice among them. */
+/*
+ * The interface between the breadth-first search and its engines, and the choice among them.
+ *
+ * The engines and searches use these techniques:
+ *
+ * Packed states (`packed`, `kernel`). A global state is a few 32-bit words, and a step is a pair of bit masks. The search loop is
+ * compiled to JavaScript or WebAssembly. The visited set holds whole states, so a hash collision loses none.
+ *
+ * Field by field (`fields`). A model of a single node never repeats a local step. Its handlers are therefore cached as decision
+ * trees over the fields that they read. The trees are compiled for the kernels, and share their table and workers. A mask for each
+ * value of a guarding field skips the actions that it disables.
+ *
+ * Sleep sets skip commuting actions whose successor is already known. They omit no state.
+ *
+ * Workers each own a part of the visited set, and expand states in rounds. A state that needs a new step is postponed. Those steps
+ * are then computed in a fixed order, and only the postponed states are expanded again. So the result does not depend on the
+ * number of workers. A model without a kernel has one worker, because its states consist of objects that threads cannot share, so
+ * a second thread would have to compute every new step again.
+ *
+ * Reductions (`reduce`). Symmetry is inferred from the text of the spec. Partial-order reduction runs one node's actions alone if
+ * no other node can send to it again, no fault remains, and no property is affected.
+ *
+ * Liveness (`live`) looks for fair strongly connected components of the state graph.
+ *
+ * Steered walks (`steer`) compute only the action that they take, and continue from states with rare features.
+ *
+ * Refinement (`refine`) is a second pass, over pairs of a concrete state and the set of abstract states that fit it.
+ *
+ * Distributed search (`spread`) shards the visited states by hash over MPI ranks. All ranks compute all new steps in the same
+ * order, so their results equal those of one process.
+ */
 
 import { isLive } from '../../lang/temporal.ts'
 import { FieldEngine } from '../fields/engine.ts'

@@ -1,3 +1,10 @@
+/*
+ * The XML reader. It needs a parser that refuses what is not well-formed, and that takes its input in parts, so that the limits
+ * apply while it reads, and the operation histories of a file over 1 MB can bypass it. saxes is no longer maintained, but no other
+ * parser fits: sax accepts control characters, @rgrove/parse-xml takes only a whole text, and libxml2-wasm and @xmldom/xmldom are
+ * several times slower.
+ */
+
 import { SaxesParser } from 'saxes'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Element } from './element.ts'

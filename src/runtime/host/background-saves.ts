@@ -1,3 +1,14 @@
+/*
+ * Saves run in the thread pool. A machine of a ring node asks for the end of a save if an effect depends on it
+ * (spec/totem/saves.mu), and ring numbers are reserved ahead (spec/totem/evs/reservation.mu). A ticket member holds back all its
+ * messages and grants instead, but no revocation. Only `muster run` saves within the step. A change of the CIB waits for a quorum
+ * of disks (spec/cluster/replication/storage.mu).
+ *
+ * The saves, the traces and the records for the next daemon each take at most one of the pool's four threads, and the scheduler
+ * and agents need none. A record is in memory-backed storage before the effect that depends on it, and spec/cluster/inheritance.mu
+ * decides what the next daemon concludes from it.
+ */
+
 import { changedMachines } from '../../core/durable.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { type Clock, every } from './clock.ts'

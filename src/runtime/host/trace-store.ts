@@ -1,3 +1,8 @@
+/*
+ * The trace store compresses and writes events in the thread pool once a second, and drops them rather than delay a step. It takes
+ * 64 kB of events a second, in bursts of 8 MB.
+ */
+
 import { type Header, longestLine } from '../../trace/format.ts'
 import { withoutKeys } from '../../trace/keys.ts'
 import { awaitWithTimeout, type Clock } from './clock.ts'

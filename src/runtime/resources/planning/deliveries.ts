@@ -1,3 +1,10 @@
+/*
+ * The ring delivers into a queue (spec/totem/delivery-queue.mu), which this service empties in steps of their own. If a plan takes
+ * over half a second, that step is discarded, a thread computes the plan, and the step is taken again. Steps are pure, so a trace
+ * shows only a late delivery. Timers, agents and queries continue meanwhile, so the controller can abandon a plan for which a lost
+ * ticket cannot wait (spec/cluster/controller/overdue-plans.mu).
+ */
+
 import { isVacating } from '../../../../gen/cluster/planner/fallback.ts'
 import type { PlanInput } from '../../../../gen/cluster/planner.ts'
 import type { DeliveriesStalled } from '../../../../gen/totem/delivery-queue.ts'
