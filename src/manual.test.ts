@@ -9,12 +9,12 @@ const root = path.resolve(import.meta.dirname, '..')
  * budget only if keeping it would cost a fact or compress a sentence, and say why in the commit.
  */
 const budgets: Readonly<Record<string, number>> = {
-  'README.md': 1730,
+  'README.md': 972,
   'src/docs/applications.md': 2250,
   'src/docs/changelog.md': 6686,
   'src/docs/check.md': 5750,
   'src/docs/commands.md': 430,
-  'src/docs/concepts.md': 1950,
+  'src/docs/concepts.md': 1838,
   'src/docs/conform.md': 4780,
   'src/docs/contributing.md': 1809,
   'src/docs/explain.md': 4850,
@@ -30,7 +30,6 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/operate.md': 5030,
   'src/docs/pacemaker.md': 3600,
   'src/docs/projects.md': 3508,
-  'src/docs/reference/README.md': 1308,
   'src/docs/reference/excuses.md': 1630,
   'src/docs/reference/testing.md': 4631,
   'src/docs/resources.md': 6300,
