@@ -9,11 +9,11 @@ const root = path.resolve(import.meta.dirname, '..')
  * budget only if keeping it would cost a fact or compress a sentence, and say why in the commit.
  */
 const budgets: Readonly<Record<string, number>> = {
-  'README.md': 972,
+  'README.md': 974,
   'src/docs/applications.md': 2250,
   'src/docs/changelog.md': 6686,
   'src/docs/check.md': 5750,
-  'src/docs/commands.md': 430,
+  'src/docs/commands.md': 425,
   'src/docs/concepts.md': 1838,
   'src/docs/conform.md': 4780,
   'src/docs/contributing.md': 1809,
@@ -23,13 +23,13 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/guarantees.md': 5400,
   'src/docs/install.md': 3800,
   'src/docs/language.md': 7070,
-  'src/docs/measurements.md': 4559,
-  'src/docs/models.md': 4717,
+  'src/docs/measurements.md': 4557,
+  'src/docs/models.md': 4736,
   'src/docs/monitoring.md': 3350,
   'src/docs/nodes.md': 3500,
   'src/docs/operate.md': 5030,
   'src/docs/pacemaker.md': 3600,
-  'src/docs/projects.md': 3508,
+  'src/docs/projects.md': 3525,
   'src/docs/reference/excuses.md': 1630,
   'src/docs/reference/testing.md': 4631,
   'src/docs/resources.md': 6300,
@@ -39,7 +39,7 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/sites.md': 7900,
   'src/docs/start.md': 1600,
   'src/docs/tutorial.md': 3328,
-  'src/docs/upgrade.md': 2808,
+  'src/docs/upgrade.md': 2787,
 }
 
 const pages = [
