@@ -5,6 +5,10 @@
  * The suite lets the resources of a random CIB start, and then applies maintenance, unmanaged and disabled resources, bans, standby,
  * failures, cleanups and new promotion scores. It compares after each step, and shrinks a case that differs. Against crm_simulate 2.1.5,
  * it draws only the features on which that version agrees with version 3.
+ *
+ * In the suite `policy`, the actions differ in four of the regression tests of ClusterLabs. The copy of `failcount`,
+ * `bug-5186-partial-migrate` and `multiple-monitor-one-failed` has a wrong parameter digest, to which Pacemaker 3 reacts as Muster
+ * does. In `value-source`, a rule reads a parameter that depends on the node, and Muster uses one value for all nodes.
  */
 
 import { type Action, promoted } from '../../../gen/policy/state.ts'

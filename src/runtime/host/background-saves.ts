@@ -7,6 +7,10 @@
  * The saves, the traces and the records for the next daemon each take at most one of the pool's four threads, and the scheduler
  * and agents need none. A record is in memory-backed storage before the effect that depends on it, and spec/cluster/inheritance.mu
  * decides what the next daemon concludes from it.
+ *
+ * The lowest node of a new ring creates the ring's id from its reserved range. The range is used up, so that the ring waits for
+ * that node's disk, when the node has missed many rings, or when a node with a lower id has returned from a crash and is gone
+ * again at once.
  */
 
 import { changedMachines } from '../../core/durable.ts'

@@ -3,6 +3,10 @@
  * over half a second, that step is discarded, a thread computes the plan, and the step is taken again. Steps are pure, so a trace
  * shows only a late delivery. Timers, agents and queries continue meanwhile, so the controller can abandon a plan for which a lost
  * ticket cannot wait (spec/cluster/controller/overdue-plans.mu).
+ *
+ * A ticket may have been lost if its lease runs out while the renewal waits behind a plan, or if a node that has just joined does
+ * not know yet when the lease ends. If the message that lets the cluster plan again needs a plan itself, and that plan is
+ * abandoned too, the member waits for the whole 10 s.
  */
 
 import { isVacating } from '../../../../gen/cluster/planner/fallback.ts'
