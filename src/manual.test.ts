@@ -16,7 +16,7 @@ const budgets: Readonly<Record<string, number>> = {
   'src/docs/commands.md': 425,
   'src/docs/concepts.md': 1759,
   'src/docs/conform.md': 4931,
-  'src/docs/contributing.md': 1809,
+  'src/docs/contributing.md': 1793,
   'src/docs/explain.md': 4253,
   'src/docs/fencing.md': 3557,
   'src/docs/findings.md': 1955,
