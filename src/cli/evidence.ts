@@ -66,10 +66,10 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
     check => names.length === 0 || subjects.some(one => one.isCheckedBy(check)),
   )
   const { observed, deferred, failed } = measured(checks, baseline, withCitedRequired(ledger), options)
-  const staleCounts = settleCounts(file, changedCounts(observed, ledger, modelsOf(program)), program, options)
+  const changed = changedCounts(observed, ledger, modelsOf(program))
   if (options.deferred) {
     tell(`${observed.length - failed} passed, ${failed} failed`)
-    return failed > 0 || staleCounts ? 1 : 0
+    return failed > 0 || areCountsStale(file, changed, program, options) ? 1 : 0
   }
   const before = process.cpuUsage()
   const claims = subjects.flatMap(one => claimFailuresOf(one.name, ledger, baseline, observed, options.strict === true))
@@ -102,8 +102,12 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   })
   print(rows, options)
   if (!passed && (options.write || options.mutants)) tell('muster: a check fails, so nothing was drawn or written')
-  const stale = passed && (options.page ?? []).filter(page => isStale(page, rows, writes)).length > 0
-  return passed && !stale && !staleCounts ? 0 : 1
+  if (!passed) return 1
+  const stale = [
+    areCountsStale(file, changed, program, options),
+    ...(options.page ?? []).map(page => isStale(page, rows, writes)),
+  ]
+  return stale.includes(true) ? 1 : 0
 }
 
 function misuseOf(
@@ -171,8 +175,8 @@ function measured(
   return { observed, deferred: deferred.map(one => one.check.name), failed: failed.length }
 }
 
-/** Reports the changed numbers of states, or records them. Returns whether the file is stale. */
-function settleCounts(
+/** Reports the changed numbers of states, or records them. */
+function areCountsStale(
   file: string,
   changed: ReadonlyMap<string, number>,
   program: TProgram,
