@@ -38,10 +38,13 @@ export const RecordedRoleShape: EnumShape = {
   ],
 }
 
+/** The action that agents before OCF 1.1 have in place of `reload-agent`. */
+export const reload: string = 'reload'
+
 /** A degraded instance has its role like a healthy one. A failure shows no role. */
 export function roleAfter(task: string, status: number, given2: number): RecordedRole {
   const code = effectiveExitCode(given2)
-  const isReload = among<string>(task, 'reload', taskReloadAgent)
+  const isReload = among<string>(task, reload, taskReloadAgent)
   const setsRole = among<string>(task, taskStart, taskPromote, taskDemote, taskMigrateFrom, taskMonitor)
   if (status !== statusDone || !(setsRole || isReload || task === taskStop)) {
     return 'NotShown'

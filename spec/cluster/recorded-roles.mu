@@ -4,13 +4,16 @@
 use policy/ocf: effectiveExitCode, exitNotRunning, exitOk, exitPromoted, statusDone, taskDemote, taskMigrateFrom,
   taskMonitor, taskPromote, taskReloadAgent, taskStart, taskStop
 
+/// The action that agents before OCF 1.1 have in place of `reload-agent`.
+const reload: text = "reload"
+
 /// `StillActive`: the instance works in the role that it had before.
 type RecordedRole = NotShown | Inactive | StillActive | Unpromoted | Promoted
 
 /// A degraded instance has its role like a healthy one. A failure shows no role.
 fn roleAfter(task: text, status: int, given: int): RecordedRole {
   let code = effectiveExitCode(given)
-  let isReload = task in { "reload", taskReloadAgent }
+  let isReload = task in { reload, taskReloadAgent }
   let setsRole = task in { taskStart, taskPromote, taskDemote, taskMigrateFrom, taskMonitor }
   if status != statusDone or not (setsRole or isReload or task == taskStop) { return NotShown }
   if code == exitNotRunning or task == taskStop and code == exitOk { return Inactive }

@@ -10,7 +10,7 @@ use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompare
 use cluster/outcomes: AgentResult
 use cluster/properties: SoundPlans
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, RoomPort, Rooms, Ordered
+use cluster/models/abstract-ring: DaemonExited, Rooms, Ordered
 use cluster/models/cibs: bare, promotable, redefined, sized
 use cluster/models/migration: migrating
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
@@ -20,6 +20,7 @@ use cluster/models/agents: labelIn
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules, suspects, isAdmitting
+use cluster/models/room-port: RoomPort
 
 /// The label of the parameters selects an instance. A call without any acts on the default one, which belongs to someone else.
 machine Instances {

@@ -11,7 +11,7 @@ use cluster/leases: Leases
 use cluster/messages: Cluster, SubmitRequest
 use cluster/properties: NoFailedPlan, Activated, ActiveOnce, Deactivated, FencedIsOff
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Kill, RoomPort, Rooms, outdatedList
+use cluster/models/abstract-ring: DaemonExited, Kill, Rooms
 use cluster/models/cibs: set, sized, value, withOption
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/configuration-changes: PairChanges
@@ -21,6 +21,7 @@ use cluster/models/editor: Editor, PromptDisk
 use cluster/models/agents: Trials, web
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort, outdatedList
 
 signal StartByHand
 signal ConfirmBlindly(node: Node)

@@ -14,12 +14,13 @@ use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
 use cluster/models/world: FragileDisk
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, LoseToken, Part, Mend, Ordered
+use cluster/models/abstract-ring: Rooms, DaemonExited, Kill, LoseToken, Part, Mend, Ordered
 use cluster/models/editor: PromptDisk
 use cluster/models/agents: Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
+use cluster/models/room-port: RoomPort
 
 signal SetScore(node: Node)
 signal SetPing(private: bool)

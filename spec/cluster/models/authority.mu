@@ -10,8 +10,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Mend, Overhear, Part, RoomPort, Rooms,
-  Tear
+use cluster/models/abstract-ring: BootAlone, DaemonExited, Gone, Kill, LoseToken, Mend, Overhear, Part, Rooms, Tear
 use cluster/models/cibs: bare, sized, withQuorumPolicy, withStuck
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/editor: Editor, PromptDisk
@@ -19,6 +18,7 @@ use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorReque
 use cluster/models/agents: Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// An operator ends the wait for absent nodes, and so accepts the loss of their changes.
 signal Override

@@ -12,7 +12,7 @@ use cluster/properties: Activated, ActiveOnce, ChangesKept, FencedIsOff, SoundPl
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
 use totem/types: Regular
-use cluster/models/abstract-ring: DaemonExited, Gone, Kill, RoomPort, Rooms, Switch, Unplug, Wreck
+use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Rooms, Switch, Unplug, Wreck
 use cluster/models/agents: AgentWrites, CallTimedOut, Trials, WriteAnswered, web
 use cluster/models/cibs: monitored, preferringB, sized, withQuorumPolicy
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
@@ -20,6 +20,8 @@ use cluster/models/rules: ControllerRules
 use cluster/models/world: Controlled, FragileDisk
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use policy/ocf: taskMonitor
+use cluster/models/room-port: RoomPort
 
 base model AvailabilityRules of ControllerRules {
   world {
@@ -146,7 +148,7 @@ model IdleNodeLost of AvailabilityRules {
   nodes members: 2 of Watching {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: monitored(sized(2)) },
-    Trials { writes: { "monitor" } },
+    Trials { writes: { taskMonitor } },
     PeerWatcher { base: monitored(sized(2)) }
   }
   nodes room: 1 of Rooms

@@ -11,9 +11,10 @@ use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, withOption
 use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
-  Unplug, Kill, KillAll, twoSupplies, outdatedList
+  Unplug, Kill, KillAll
 use cluster/models/agents: Fail, web, primary, Trials
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: twoSupplies, outdatedList, RoomPort
 
 base model ClusterGuarantees of ControllerRules {
   nodes members: 3 of Controlled {

@@ -11,7 +11,7 @@ use cluster/leases: Leases
 use cluster/messages: Cluster, RunAgent, TicketStopped
 use cluster/properties: NoFailedPlan, ChangesKept, Activated, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Kill, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Kill, Rooms
 use cluster/models/cibs: preferringB, sized, ticketed, value, withOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
@@ -19,6 +19,7 @@ use cluster/models/agents: Trials, CallLog
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: RoomPort
 
 const stopTimeout: int = 300_000
 

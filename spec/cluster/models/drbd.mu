@@ -21,7 +21,7 @@ use cluster/messages: Cluster, Planned, Reconfigured, RequestAnswered, SubmitReq
 use cluster/peers: isClean, isOnline
 use cluster/properties: SoundPlans, Activated, ActiveOnce, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Part, RoomPort, Rooms, Unplug
+use cluster/models/abstract-ring: DaemonExited, Part, Rooms, Unplug
 use cluster/models/cibs: promotable, sized, value
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
@@ -29,6 +29,7 @@ use cluster/models/agents: Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: RoomPort
 
 /// This node notices that its replication link is gone.
 signal LinkLost

@@ -9,8 +9,9 @@ use cluster/replication: CibStore, Replicator, SaveCib, Stale
 use cluster/replication/storage: NoSpace
 use cluster/revisions: Revision
 use cluster/models/cibs: bare
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part
+use cluster/models/abstract-ring: Rooms, Gone, Part
 use cluster/models/editor: PromptDisk
+use cluster/models/room-port: RoomPort
 
 signal Write
 

@@ -1,12 +1,13 @@
 /// The whole controller with a fence device that only isolates, so that a fenced machine keeps running and may return without a reset.
 
 use cluster/properties: Activated, Deactivated, FencedIsOff, Isolated, PoweredOff, Reconnected, NoFailedPlan
-use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Mend, Part, Rooms, Unplug, storageSwitch
+use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Mend, Part, Rooms, Unplug
 use cluster/models/agents: Break, web
 use cluster/models/cibs: requiringUnfencing, sized
 use cluster/models/rules: ControllerRules, heldOn
 use cluster/models/world: Command, Controlled, OperatorRequest
 use cluster/messages: Cluster
+use cluster/models/room-port: storageSwitch, RoomPort
 
 /// An instance is outdated if another has started while its machine was isolated. It must not get its storage back.
 monitor NoOutdatedInstance {

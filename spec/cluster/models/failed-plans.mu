@@ -13,7 +13,7 @@ use cluster/messages: Announce, Cluster, Reconfigured, Synchronized
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Kill, LoseToken, Part, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Kill, LoseToken, Part, Rooms
 use cluster/models/cibs: monitored, promotable, promotionTicketed, sized, ticketed, withAddress
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
@@ -21,6 +21,7 @@ use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use cluster/models/agents: Die, Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// A location for a resource that does not exist is a runtime error in the scheduler.
 fn unplannable(inout given: Cluster) {

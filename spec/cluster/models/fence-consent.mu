@@ -5,8 +5,8 @@ use cluster/fence-levels: Level, Topology
 use cluster/fence-scheduler: FenceScheduler, FencingFailed, SwitchOnTimedOut
 use cluster/fencer: Fencer, Request, CallFenceAgent, FenceAgentResult, FencingOver, QueryTopology, TopologyResult
 use cluster/messages: Announce, Announced, ControllerMessage, FencingOrdered, ProtocolAgreed, Serving
-use cluster/models/abstract-ring: working
 use cluster/models/watchdog: MulticastMessage, DeliverMessage
+use cluster/models/room-port: working
 
 /// Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
 signal Demand(action: text)

@@ -4,9 +4,9 @@
 use totem/types: Ring, Regular
 use cluster/properties: FencedIsOff, Isolated, PoweredOff, PoweredOn, Reconnected
 use cluster/fence-levels: Device, Level, Topology
-use cluster/models/abstract-ring: working
 use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, QueryTopology, TopologyResult,
   CallFenceAgent, CallRevoked, FenceAgentResult, RebootBegan, RebootSettled, SwitchedOffLate, TargetRuns
+use cluster/models/room-port: working
 
 /// Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
 signal Flap

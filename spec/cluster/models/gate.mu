@@ -12,7 +12,7 @@ use cluster/messages: Announced
 use cluster/outcomes: AgentResult, Job
 use cluster/properties: NoFailedPlan, ActiveOnce, SoundPlans
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Gone, Part, Rooms
 use cluster/models/cibs: frozen, preferringB, sized
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/pairwise/features: Features, clusterWith
@@ -22,6 +22,7 @@ use cluster/models/editor: Editor, PromptDisk
 use cluster/models/agents: Trials, probe
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 fn startWeb(): Job = probe with { task: taskStart, expected: exitOk }
 fn promoteWeb(): Job = startWeb() with { task: taskPromote }

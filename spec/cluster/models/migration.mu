@@ -14,13 +14,14 @@ use cluster/outcomes: AgentResult, Job
 use cluster/replication: Replicator
 use cluster/models/cibs: set, sized, trial, value, preferring, withAddressAfter
 use cluster/models/world: FragileDisk, Console, Command, OperatorRequest
-use cluster/models/abstract-ring: Room, RoomPort, DaemonExited, Part, Overhear, Kill, Ordered
+use cluster/models/abstract-ring: Room, DaemonExited, Part, Overhear, Kill, Ordered
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use policy/state: started
 use cluster/models/agents: Fail, labelIn
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules, suspects, isAdmitting
+use cluster/models/room-port: RoomPort
 
 /// `definition` is the label of the call's parameters.
 message GuestCall(job: Job, target: Node, definition: text)

@@ -13,7 +13,7 @@ use cluster/messages: Announce, CancelRecurring, Cluster, Execute, Planned, Reco
 use cluster/outcomes: failed
 use cluster/properties: SoundPlans, ActiveOnce, Activated, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, Unplug, Ordered
+use cluster/models/abstract-ring: Rooms, DaemonExited, Kill, Unplug, Ordered
 use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unmanaged, unpromoted, withAddress,
   withAddressAfter, withOneInstance, requiringUnfencing
 use cluster/models/combined-faults: ClusterGuarantees
@@ -24,6 +24,7 @@ use cluster/models/agents: Die, Fail, Recover, Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
+use cluster/models/room-port: RoomPort
 
 /// A promotable clone, and an address that starts after its promotion.
 fn database(count: int): Cluster = withAddress(promotable(sized(count), false))

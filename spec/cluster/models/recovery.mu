@@ -11,12 +11,13 @@ use cluster/messages: Cluster, Announce, RunAgent, SettlingRequested, SubmitRequ
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
-use cluster/models/abstract-ring: RoomPort, Rooms
+use cluster/models/abstract-ring: Rooms
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use cluster/models/agents: Die, Ruin, Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: RoomPort
 
 /// An operator cleans up `base`, or puts the node into standby.
 signal Forgive

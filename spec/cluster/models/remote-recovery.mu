@@ -7,7 +7,7 @@ use cluster/messages: Cluster
 use cluster/remote-executor: RemoteExecutor
 use cluster/remote-nodes: RemoteNodes
 use cluster/replication: CibStore, Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms
+use cluster/models/abstract-ring: Rooms
 use cluster/models/cibs: set, value
 use cluster/models/recovery: Announcements, HintLog, grouped
 use cluster/models/remote-world: Adopter, Outpost, Snap, OutpostRules
@@ -15,6 +15,7 @@ use cluster/models/editor: Editor, PromptDisk
 use cluster/models/agents: Die, Ruin, Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 stack GroupSatellite = Outpost, Records, Inheritance, RemoteExecutor, Executor, Trials, HintLog
 stack GroupParent = RoomPort, Adopter, CibStore, PromptDisk, Editor, Replicator, RemoteNodes, Records, Inheritance,

@@ -21,12 +21,13 @@ use policy/values: Rule
 use cluster/properties: Activated, Deactivated, PoweredOff
 use cluster/models/cibs: set, trial, value
 use cluster/models/world: FragileDisk, Console
-use cluster/models/abstract-ring: RoomPort, Here, Welcome, KillDaemon, Kill, Booted, DaemonExited, Gone, Ordered, Rooms
+use cluster/models/abstract-ring: Here, Welcome, KillDaemon, Kill, Booted, DaemonExited, Gone, Ordered, Rooms
 use cluster/models/editor: Editor, PromptDisk
 use cluster/models/agents: Trials, OperationsOverlap
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
+use cluster/models/room-port: RoomPort
 
 const outpost: Node = 1
 const seats: map<Node, int> = { 1: 0, 3: 1, 4: 2, 5: 3 }

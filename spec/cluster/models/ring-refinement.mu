@@ -9,7 +9,8 @@ use votequorum/messages: QuorumChanged, Reload
 use votequorum/models/reloads: listing
 use cluster/messages: Announce, Announced
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone, BootTogether, Revote
+use cluster/models/abstract-ring: Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone, BootTogether, Revote
+use cluster/models/room-port: RoomPort
 
 signal SendOneMessage as "Utter"
 

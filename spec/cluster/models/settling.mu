@@ -16,7 +16,7 @@ use cluster/leases: Leases
 use cluster/messages: Cluster
 use cluster/outcomes: valueOne
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms
+use cluster/models/abstract-ring: Rooms
 use cluster/models/cibs: promotable, redefined, set, sized, value, withResourceOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/editor: Editor, PromptDisk
@@ -24,6 +24,7 @@ use cluster/models/agents: Trials, AgentWrites, WriteAnswered, CallLog
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: RoomPort
 
 /// The agent of `web` sets the attribute `up` when it starts, and deletes it when it stops.
 machine Publisher {

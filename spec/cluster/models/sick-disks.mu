@@ -4,9 +4,10 @@
 use cluster/properties: ChangesKept, NoRevival
 use cluster/replication: Replicator
 use cluster/replication/storage: DiskChanged
-use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, Rooms
 use cluster/models/contracts/disk: AnswerDisk, AnyDisk
 use cluster/models/edits: Write, Writer
+use cluster/models/room-port: RoomPort
 
 stack AnyDiskWriters = RoomPort, AnyDisk, Replicator, Writer
 

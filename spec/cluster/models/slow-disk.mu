@@ -5,8 +5,9 @@ use cluster/replication: Replicator, CibLoaded, SaveCib, Stored
 use cluster/replication/commits: CommitStateLoaded, SaveCommitState
 use cluster/replication/storage: CheckStored, RequestKey, StoredChecked
 use cluster/revisions: CommitState
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part
+use cluster/models/abstract-ring: Rooms, Gone, Part
 use cluster/models/edits: Writer, Write
+use cluster/models/room-port: RoomPort
 
 signal EndSave(succeeds: bool)
 

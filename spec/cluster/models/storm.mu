@@ -9,6 +9,7 @@ use cluster/models/world: Command, OperatorRequest
 use cluster/models/agents: Fail, Trials
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
 use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/room-port: RoomPort
 
 /// For steered walks: the deployed controller with all the freedom of its neighbours, and any number of faults at any node. `Console` has
 /// names for four commands.

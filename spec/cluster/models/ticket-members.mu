@@ -7,11 +7,12 @@ use cluster/leases: Leases
 use cluster/messages: ApplyRequest, SubmitRequest
 use cluster/replication: CibStore, Replicator
 use cluster/ticket-members: MemberIntroduced
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Mend
+use cluster/models/abstract-ring: Rooms, Gone, Part, Mend
 use cluster/models/cibs: sized
 use cluster/models/editor: PromptDisk
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// An operator's commands.
 signal GiveTicket

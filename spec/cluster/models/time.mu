@@ -17,7 +17,7 @@ use cluster/cleanup: CleanupRequest
 use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff, placesOf
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
+use cluster/models/abstract-ring: Rooms, DaemonExited, Kill
 use cluster/models/cibs: monitored, preferringB, set, sized, value, withOption, withResourceOption
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
@@ -25,6 +25,7 @@ use cluster/models/editor: Editor, PromptDisk
 use cluster/models/agents: Die, Fail, Trials, web
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// Ten seconds pass on the clock of one node.
 signal Elapse

@@ -8,9 +8,10 @@ use cluster/replication: Replicator
 use policy/cib: Ticket
 use cluster/models/cibs: sized, ticketed
 use cluster/models/world: Command, OperatorRequest, Controlled
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
+use cluster/models/abstract-ring: Rooms, DaemonExited, Kill
 use cluster/models/contracts/agents: TakeEffect
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: RoomPort
 
 fn withReplica(given: Cluster): Cluster = withOpposite(given, "replica")
 fn withOpposite(given: Cluster, name: text): Cluster {

@@ -7,6 +7,8 @@ use cluster/messages: Execute, Planned
 use cluster/steps: stepsIn
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/world: DirectedNode, DirectedRoom, Disturbed
+use cluster/models/pairwise/properties: DirectedRules
+use cluster/models/room-port: RoomPort
 
 monitor WholeTransitions {
   state {
@@ -30,7 +32,7 @@ monitor WholeTransitions {
 const demoting: Features = Features(promotion: "score", notification: true, change: "reload")
 
 /// One edit moves the promoted role, and changes a reloadable parameter.
-model ReloadAfterDemotion {
+model ReloadAfterDemotion of DirectedRules {
   nodes members: 2 of DirectedNode {
     RoomPort { room: 3, quorum: 2, joinsAtStart: false },
     Controller { initial: clusterWith(demoting, false), comparesPlans: false },

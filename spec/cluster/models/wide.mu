@@ -10,7 +10,7 @@ use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/properties: recovered
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, Room, RoomPort, Unplug
+use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, Room, Unplug
 use cluster/models/cibs: promotable, sized
 use cluster/models/contracts/controller: DeployedRules
 use cluster/models/editor: Editor, PromptDisk, nodesInStandby
@@ -18,6 +18,7 @@ use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
 use cluster/models/agents: Break, Trials, primary, web
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// A daemon is killed or shut down, its action fails, a machine loses its power, or it is cut off.
 type Fault = Killed | ShutDown | Failed | Unplugged(node: Node) | Parted(node: Node)

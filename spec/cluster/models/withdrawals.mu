@@ -11,7 +11,7 @@ use cluster/leases: LeaseExpired, Leases
 use cluster/messages: ApplyRequest, BeginCall, DropCall
 use cluster/replication: Replicator
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: Revote, RoomPort, Rooms
+use cluster/models/abstract-ring: Revote, Rooms
 use cluster/models/cibs: frozen, promotable, sized, ticketed
 use cluster/models/remote-world: Adopter, Outpost, withSatellite, OutpostRules
 use cluster/remote-executor: RemoteExecutor
@@ -22,6 +22,7 @@ use cluster/models/agents: Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: ControllerRules
+use cluster/models/room-port: RoomPort
 
 /// The wall clock of a node jumps ahead.
 signal StepClock

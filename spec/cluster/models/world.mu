@@ -16,11 +16,12 @@ use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
 use cluster/replication/commits: CommitStateLoaded, SaveCommitState
 use cluster/revisions: CommitState
 use cluster/models/cibs: cluster, redefined, unmanaged, withOption
-use cluster/models/abstract-ring: Kill, RoomPort
+use cluster/models/abstract-ring: Kill
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use cluster/models/agents: Trials, OperationsOverlap
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// The daemon is killed, and its disk is blank or has the previous configuration.
 signal LoseDisk(blank: bool)

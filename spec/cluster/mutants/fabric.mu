@@ -12,6 +12,7 @@ mutant TrustsEarlierFencing of Controller on FabricPairTwice {
 
 /// A restarted daemon takes its machine for reset, and is unfenced under the resource that it has inherited.
 mutant AssumesReset of Inheritance on FabricPairRestarts {
-  change `let sameBoot = exists one in active: one.boot == ThisBoot if lastStart != EarlierBoot or sameBoot { emit ResetUnproven }` to `let sameBoot = false`
+  change `exists one in active: one.boot == ThisBoot` to `false`
+  change `lastStart != EarlierBoot or sameBoot` to `false`
   caught by once
 }

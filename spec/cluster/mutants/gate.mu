@@ -219,6 +219,6 @@ mutant GateWithoutRoles of Controller on DeployedPair {
 
 /// An admitted action does not raise the role of its instance.
 mutant AdmitsWithoutRecord of Controller on DeployedPair {
-  change `rememberOperation(memory, replica.cluster, job, target) raiseRole(node, job, target)` to `rememberOperation(memory, replica.cluster, job, target)`
+  change `raiseRole(node, job, target) return true` to `return true`
   caught by covers
 }

@@ -7,10 +7,10 @@ use cluster/fencer: AwaitReset, CallFenceAgent, FencingOver, FencingWanted, Quer
   SwitchOn, selfReset
 use cluster/messages: Announce, Cluster
 use cluster/watchdog: ArmWatchdog, DisarmWatchdog, FeedWatchdog, WatchdogStarved
-use cluster/models/abstract-ring: working
 use cluster/models/cibs: set, sized, value, withOption, withQuorumPolicy
 use cluster/models/scripted: ScriptedFencer, ScriptedFenceScheduler, ScriptedWatchdog, firstRing, nextRing
 use cluster/scenarios/services: asking
+use cluster/models/room-port: working
 
 fn only(devices: list<Device>): Topology = Topology(levels: [], devices)
 fn unlisted(actions: set<text>): Device = working with { listed: None, actions: Some(actions + { "off", "on" }) }

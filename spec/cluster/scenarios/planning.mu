@@ -1,7 +1,7 @@
 /// What one controller executes for less common CIBs. Its agents end at once.
 
 use policy/cib: ColocationConstraint, ColocationSide, Constraint, Operation, SetOrder
-use policy/ocf: exitNotRunning, taskMigrateFrom, taskMonitor, taskStart, taskStop
+use policy/ocf: exitNotRunning, taskMigrateFrom, taskMonitor, taskStart, taskStop, taskPromote
 use policy/state: stopped
 use cluster/authority: unchallenged
 use cluster/attribute-values: AttributeValue
@@ -118,9 +118,11 @@ scenario "an attribute that nothing reads causes no plan" on ScriptedController 
   expect emitted(Planned) == []
 }
 
-scenario "the pause before another promotion ends with a new transition or ring" on ScriptedController with {
-  Trials { broken: { "promote" } }
-} {
+base model FailingPromotions of ScriptedController {
+  nodes { Trials { broken: { taskPromote } } }
+}
+
+scenario "the pause before another promotion ends with a new transition or ring" on FailingPromotions {
   run Regular(firstRing, { 1 }) at 1
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
   run Synchronized(promotable(sized(1), false), {}, unchallenged) at 1

@@ -12,13 +12,14 @@ use cluster/ticket-requests: ticketOrder, entryAfter, answersStopped
 use ticket/messages: ShutDown
 use cluster/models/cibs: sized, ticketed
 use cluster/models/world: FragileDisk
-use cluster/models/abstract-ring: RoomPort, Rooms, Ordered
+use cluster/models/abstract-ring: Rooms, Ordered
 use ticket/models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
 use cluster/models/editor: PromptDisk
 use cluster/models/agents: Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
 use cluster/models/rules: suspects, isAdmitting, heldOn
+use cluster/models/room-port: RoomPort
 
 /// The request `resources-ticket` on a node's control socket.
 machine TicketRequests {

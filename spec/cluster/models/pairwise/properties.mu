@@ -12,10 +12,11 @@ use cluster/outcomes: isProbe, mayRun
 use cluster/planner: planTransition
 use cluster/properties: ChangesKept, FencedIsOff, SoundPlans
 use cluster/steps: taskOf
-use cluster/models/abstract-ring: DaemonExited, Gone, working, Ordered
+use cluster/models/abstract-ring: DaemonExited, Gone, Ordered
 use cluster/models/pairwise/features: Features, clusterWith, ticketRole
 use cluster/models/pairwise/world: AgentBegan, AgentFailed, DirectedNode, DirectedRoom, Director, Disturbed
 use cluster/models/rules: ControllerRules, suspects, isAdmitting
+use cluster/models/room-port: working, RoomPort
 
 monitor Restraint {
   state {
@@ -96,8 +97,22 @@ fn delaysYielding(n: Controller, d: Director): bool {
   return isDue and n.up and n.phase == Acting and not n.underWay and n.fencing == {}
 }
 
+/// The true roles are those that `Director` holds.
+base model DirectedRules of ControllerRules {
+  nodes members: 2 of DirectedNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: clusterWith(Features(failing: "none"), false) },
+    DirectedHost { features: Features(failing: "none") }
+  }
+  nodes room: 1 of DirectedRoom { Director { features: Features(failing: "none") } }
+  always covers:
+    forall n in members, o in room:
+      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
+        implies forall m, copies in o.machines: suspects(n, m, { name: copy.role for name, copy in copies })
+}
+
 /// Node 2 has quorum alone, and node 1 does not.
-model Pairwise of ControllerRules {
+model Pairwise of DirectedRules {
   nodes members: 2 of DirectedNode {
     RoomPort {
       room: 3,
@@ -121,10 +136,6 @@ model Pairwise of ControllerRules {
   monitors ChangesKept, FencedIsOff, NoNeedlessDisruption, SoundPlans, Restraint
   fair weak deliver, restarts
   fair strong timers
-  always covers:
-    forall n in members, o in room:
-      isAdmitting(n, o, { d.receiver for d in inFlight(Ordered) })
-        implies forall m, copies in o.machines: suspects(n, m, { name: copy.role for name, copy in copies })
   always once: 3.isActiveOnce
   always oppositesApart: 3.areOppositesApart
   always yieldsAtOnce: no n in members, d in room: delaysYielding(n, d)

@@ -22,13 +22,13 @@ use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, 
 use cluster/outcomes: AgentResult, Instance, Job, isProbe
 use cluster/properties: PoweredOff
 use cluster/replication: CibStore, Replicator
-use cluster/models/abstract-ring: Gone, JoinRing, KillAll, KillDaemon, Mend, Ordered, OrderedMessage, Part, Room,
-  RoomPort, Unplug
+use cluster/models/abstract-ring: Gone, JoinRing, KillAll, KillDaemon, Mend, Ordered, OrderedMessage, Part, Room, Unplug
 use cluster/models/pairwise/features: Errand, Features, clusterWith, errandsFor, instancesOf, ticketRole
 use cluster/models/editor: ChangeCib, Editor, PromptDisk
 use cluster/models/agents: labelIn, probe
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
+use cluster/models/room-port: RoomPort
 
 /// An active resource, and the label of the parameters that it runs with.
 type ActiveCopy = { role: int, definition: text }
