@@ -1,5 +1,5 @@
 /*
- * The known faults of Muster, each with a run that a random seed has drawn. A test fails when its run no longer violates that property for
+ * The known faults of Muster, each with a short run. A test fails when its run no longer violates that property for
  * that cause. The repair then moves the run to `kept-runs.test.ts`, with a mutant that brings the fault back.
  */
 
@@ -60,7 +60,7 @@ const known: readonly KnownViolation[] = [
     run: 'write-awaits-fencing',
     kind: 'noNeedlessStop',
     fault: "a monitor times out because its write to the CIB waits for a rival's fencing",
-    log: /Fencing of a2 failed on a1.*a1: monitor of shop failed .*took longer/s,
+    log: /Fencing of a2 failed on a1.*a1: monitor of db failed .*took longer/s,
   },
   {
     run: 'write-awaits-ring',
