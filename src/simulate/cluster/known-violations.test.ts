@@ -39,6 +39,12 @@ const known: readonly KnownViolation[] = [
     log: /shop is blocked on a2 until a cleanup.*b1: \[shop is active\]/s,
   },
   {
+    run: 'other-ticket-delays-stop',
+    kind: 'once',
+    fault: 'a stop waits for the resources of another ticket, which the stop time leaves out',
+    log: /decided to stop shop on a1.*a1: \[app4 is no longer active\].*b1: \[shop is active\]/s,
+  },
+  {
     run: 'held-owner-stops',
     kind: 'noNeedlessStop (held ticket)',
     fault: 'an owner that ends its maintenance during a cut stops, although no other site can take over',

@@ -30,13 +30,16 @@ export function withKinds(r: Random, setup: Setup): Setup {
 export function withFollowers(r: Random, setup: Setup): Setup {
   const { booth } = setup
   if (!booth?.measures || booth.replicated || !r.chance(0.65)) return setup
-  const members = ['app1', 'app2'].slice(0, r.between(1, 2))
+  const few = r.between(1, 2)
   const hasTicket = !booth.manual && !booth.changes && r.chance(0.85)
   // Resources with different tickets may run at different sites, so their order is most often optional.
-  const [kind, timeout] = [
+  const [kind, drawnTimeout] = [
     r.pick([...orderKinds, ...(hasTicket ? ['Optional', 'Optional'] : [])]),
     r.pick(hasTicket ? [5, 60, 120] : [5, 20]),
   ]
+  // A stop time allows for one action in progress, so only a long group shows whether it allows for the others.
+  const [size, timeout] = hasTicket && r.fork(1).chance(0.6) ? [6, 40] : [few, drawnTimeout]
+  const members = Array.from({ length: size }, (_, i) => `app${i + 1}`)
   const first =
     booth.dependents.get(mainTicket) === 'Promoted'
       ? { first: 'shop-clone', 'first-action': 'promote' }
