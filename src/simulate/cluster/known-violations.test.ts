@@ -39,6 +39,12 @@ const known: readonly KnownViolation[] = [
     log: /shop is blocked on a2 until a cleanup.*b1: \[shop is active\]/s,
   },
   {
+    run: 'dead-daemon-beside-member',
+    kind: 'once',
+    fault: 'a member whose only daemon is dead asks for no hold',
+    log: /kill node on a1(?!.*holds it).*a1 booth: shop: the CIB write failed.*b1: \[shop-till is active\]/s,
+  },
+  {
     run: 'other-ticket-delays-stop',
     kind: 'once',
     fault: 'a stop waits for the resources of another ticket, which the stop time leaves out',
