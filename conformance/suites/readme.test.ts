@@ -39,7 +39,7 @@ function examplesOf(page: string): Example[] {
   )
 }
 
-/** Commands that take more than a few seconds. `.ci/run` runs them. */
+/** Commands that take more than a few seconds. The check before a release runs them. */
 const slow = /--matrix|--fix|qdevice|mutate|Clusters|TwoPhase8|--resume|TicketRegistry|gen --check|fmt --check/
 /** These take about a minute each, and run nightly. */
 const slowest = /--matrix --nodes 2|mutate Manager/

@@ -194,11 +194,20 @@ const byNameOnly = [
   ...['verdicts-mutants', 'explanations', 'planted-drawn', 'policy-scenarios', 'tool-states', 'pcs-commands'],
 ]
 
+/** An ordinary change rarely breaks these suites, so CI leaves them to the check before a release. */
+const beforeRelease = [
+  ...['tickets-live', 'knet-live', 'findings', 'quorum-live', 'quorum-options', 'failovers-live', 'timelines'],
+  ...['satellites', 'satellite-resources', 'agents', 'corosync-ipc', 'listeners', 'planted'],
+  ...['project', 'mpi', 'simulation-gate', 'verdicts', 'policy-random'],
+]
+
 export interface Options {
   /** The folder with outside data. */
   readonly corpus?: string
   /** Only suites that run daemons, or only the others. */
   readonly daemons?: boolean
+  /** Only the suites that CI leaves to the check before a release, or only the others. */
+  readonly release?: boolean
   /** If given, any other suite fails where it would be skipped. Outside data is required only if its folder is there. */
   readonly maySkip?: readonly string[] | undefined
   readonly json?: boolean
@@ -225,7 +234,8 @@ export async function run(names: readonly string[], options: Options): Promise<n
   const chosen = Object.keys(suites).filter(
     name =>
       (names.length === 0 ? !byNameOnly.includes(name) : names.includes(name)) &&
-      (options.daemons === undefined || options.daemons === daemons.includes(name)),
+      (options.daemons === undefined || options.daemons === daemons.includes(name)) &&
+      (options.release === undefined || options.release === beforeRelease.includes(name)),
   )
   const results = (await resultsOf(chosen, outside)).map(one => failingIfRequired(one, options.maySkip, outside))
   options.write(
