@@ -244,9 +244,11 @@ mutant WatchesTwice of Executor on ClusterWatched {
   caught by oneAtATime
 }
 
-/// One partition acts as if it had quorum.
+/// One partition acts as if it had quorum, and withdraws no start.
 mutant ActsWithoutQuorum of Controller on ClusterPart {
-  change `replica.cluster.cib.quorate := has` to `replica.cluster.cib.quorate := true`
+  change `ringVerdict.hasNewest and members subset keys(reports)` to `members subset keys(reports)`
+  change `and forall _, report in reports: report.quorate` to ``
+  change `(not quorate or acts and not cib.quorate)` to `false`
   caught by withQuorum
 }
 

@@ -61,5 +61,5 @@ mutant StartsBesideFormerSelf of Controller on RenamingBlocked {
 /// A ticket is handed over although a deleted resource that needed it is active.
 mutant ReleasesTicketOfDeleted of Controller on TicketedGroupDeleted {
   change `not isHeldByDeleted(work, ticket)` to `true`
-  caught by carriedOut
+  caught by stoppedFirst
 }

@@ -17,7 +17,7 @@ mutant GateCountsNothing of Controller on ArbitraryStart {
 /// A node that has not been fenced counts as running nothing.
 mutant GateTrustsAbsentNodes of Controller on ArbitraryStart {
   change `if isUnaccountedFor(view.cluster.cib, node) and` to `if false and`
-  caught by once
+  caught by covers
 }
 
 /// A stop counts although it has failed.

@@ -41,7 +41,7 @@ export function run(targets: readonly string[], options: CheckOptions): Promise<
   return onRanks(tasks, async leader => {
     const checking = (): Promise<number> => check(targets, options, leader)
     const code = await (options.report
-      ? (await import('../shared/reporting.ts')).withFreshReports('muster check', options.report, checking)
+      ? (await import('../shared/reporting.ts')).withFreshReports('muster check', options.report, targets, checking)
       : checking())
     const both = code === misuse ? undefined : targets.find(one => hasStatus(one) && hasLogLines(one))
     if (both !== undefined) process.stderr.write(`muster: ${both} also has log lines, which muster conform reads\n`)

@@ -46,7 +46,14 @@ export async function checkModels(
   if (!specs.program) return misuse
   if (options.nightly && targets.length > 0) return refuse('--nightly takes no targets')
   const single = (options.path ?? options.checkpoint ?? options.resume) !== undefined
-  const selection = selectModels(specs, { files, names, nightly: options.nightly === true, single, spec: options.spec })
+  const selection = selectModels(specs, {
+    files,
+    names,
+    nightly: options.nightly === true,
+    single,
+    spec: options.spec,
+    expect: options.expect === true || targets.length === 0,
+  })
   if (typeof selection === 'string') return refuse(selection)
   const { models } = selection
   // Probes count only what this process runs.

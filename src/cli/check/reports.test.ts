@@ -102,3 +102,17 @@ test.each<[string, Command]>([
   await runCapturingOutput(() => command(options, folder))
   expect(files.map(existsSync)).toEqual([false, false])
 })
+
+test('a report that would replace an input, a folder or another report is refused, and nothing is lost', async () => {
+  const files = { 'spec/count.mu': counter(broken), 'corosync.conf': 'totem {\n}\n', kept: 'notes' }
+  const folder = folderWith(files)
+  const at = (name: string): string => path.join(folder, name)
+  const commands = [
+    () => testProject({ spec: at('spec'), report: [`json=${at('spec/count.mu')}`] }),
+    () => check([at('corosync.conf')], { report: [`junit=${at('corosync.conf')}`] }),
+    () => check([], { spec: at('spec'), report: [`junit=${at('spec')}`] }),
+    () => check([], { spec: at('spec'), report: [`junit=${at('kept')}`, `sarif=${at('kept')}`] }),
+  ]
+  for (const command of commands) expect((await runCapturingOutput(command)).code).toBe(4)
+  for (const [name, text] of Object.entries(files)) expect(readFileSync(at(name), 'utf8')).toBe(text)
+})

@@ -70,3 +70,17 @@ test('muster test takes its limit of states from the command line', async () => 
   expect((await tested(text)).code).toBe(0)
   expect(await tested(text, { maxStates: 1 })).toEqual({ code: 1, text: expect.stringContaining('incomplete') })
 })
+
+test('a mistake in evidence.json fails the commands that compare its counts', async () => {
+  const files = { 'spec/count.mu': counter('base', known), 'spec/evidence.json': '{"states":{"Derived":"2"}}' }
+  const spec = path.join(folderWith(files), 'spec')
+  expect((await runCapturingOutput(() => testProject({ spec }))).code).toBe(1)
+  expect((await runCapturingOutput(() => check(['Derived'], { spec, expect: true }))).code).toBe(4)
+})
+
+test.each(['Main', 'Derived'])('a mutant is not caught by a property that %s violates anyway', async model => {
+  const mutant = `mutant Same of Counter on ${model} { change \`n + 1\` to \`n + 1 + 0\` caught by small }`
+  const { code, text } = await tested(counter('base', known) + mutant)
+  expect(text).toContain(`${model} violates small without it too`)
+  expect(code).toBe(1)
+})

@@ -22,6 +22,8 @@ interface Targets {
   readonly nightly: boolean
   /** An option requires exactly one model, so a name selects it instead of adding to the models of the files. */
   readonly single?: boolean
+  /** The results are compared with the expected ones, which include the recorded counts. */
+  readonly expect?: boolean
   /** The folder of the specs, if it is not the usual one. */
   readonly spec?: string | undefined
 }
@@ -35,10 +37,15 @@ export const timedRuns = 20
  * Selects the models of the given files and names; if a named model is in one of the files, only the named models. Without targets, it
  * selects all models of the user, and the shipped ones with an expected verdict. A `base model` is selected only by its name.
  */
-export function selectModels(specs: Specs, { files, names, nightly, single, spec }: Targets): Selection | string {
+export function selectModels(
+  specs: Specs,
+  { files, names, nightly, single, spec, expect }: Targets,
+): Selection | string {
   const program = specs.program as NonNullable<Specs['program']>
   // A file may lie outside the project, and use the name of one of its models.
-  const ledger = files.length === 0 ? readLedger(path.join(spec ?? specFolder(), 'evidence.json')) : undefined
+  const file = path.relative('.', path.join(spec ?? specFolder(), 'evidence.json'))
+  const ledger = files.length === 0 ? readLedger(file) : undefined
+  if (expect && typeof ledger === 'string') return `${file}: ${ledger}`
   const all = new Map(
     [...modelsOf(program)].map(([name, one]) => [name, ledger ? withRecordedCount(one, ledger) : one]),
   )

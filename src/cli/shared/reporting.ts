@@ -1,4 +1,5 @@
-import { lstatSync, rmSync, statSync, truncateSync } from 'node:fs'
+import { existsSync, lstatSync, realpathSync, rmSync, statSync, truncateSync } from 'node:fs'
+import path from 'node:path'
 import {
   drawings,
   numbered,
@@ -7,6 +8,7 @@ import {
   summaries,
   writeReports,
 } from '../../explore-runner/reports.ts'
+import { refuse } from './refuse.ts'
 
 /** Parses the values of `--report`. Returns a message if one has an unknown format. */
 export function reportRequests(given: readonly string[] = []): ReportRequest[] | string {
@@ -22,9 +24,15 @@ export function reportRequests(given: readonly string[] = []): ReportRequest[] |
 export async function withFreshReports(
   command: string,
   given: readonly string[],
+  inputs: readonly string[],
   run: () => Promise<number>,
 ): Promise<number> {
   const requests = given.flatMap(one => parseReportRequest(one) ?? [])
+  const misuse = misuseOf(
+    requests.flatMap(one => one.file ?? []),
+    inputs,
+  )
+  if (misuse !== undefined) return refuse(misuse)
   for (const one of requests) removeEarlier(one)
   const code = await run()
   const unwritten = requests.filter(
@@ -34,6 +42,21 @@ export async function withFreshReports(
   const cases = [{ suite: command, name: command, status: code === 0 ? 'ok' : 'FAILED', title }] as const
   writeReports(unwritten, { results: [], cases, json: {} })
   return code
+}
+
+/** Why the reports cannot go to these files. */
+function misuseOf(files: readonly string[], inputs: readonly string[]): string | undefined {
+  const placeOf = (file: string): string => (existsSync(file) ? realpathSync(file) : path.resolve(file))
+  const read = inputs.map(placeOf)
+  for (const [i, file] of files.entries()) {
+    const stats = statSync(file, { throwIfNoEntry: false })
+    if (stats?.isDirectory()) return `--report needs a file, but ${file} is a folder`
+    // A device or a pipe takes any number of reports.
+    if (stats && !stats.isFile()) continue
+    if (file.endsWith('.mu') || read.includes(placeOf(file))) return `--report would overwrite the input ${file}`
+    if (files.slice(0, i).map(placeOf).includes(placeOf(file))) return `two reports would be written to ${file}`
+  }
+  return undefined
 }
 
 function removeEarlier({ format, file }: ReportRequest): void {

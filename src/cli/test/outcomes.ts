@@ -54,7 +54,7 @@ export async function* outcomesOf(
   const own = [...program.modules.values()].filter(one => !isLibrary(one))
   const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
   const ledger = readLedger(file)
-  if (typeof ledger === 'string') yield { suite: 'project', name: file, status: 'skipped', title: `${file}: ${ledger}` }
+  if (typeof ledger === 'string') yield { suite: 'project', name: file, status: 'FAILED', title: `${file}: ${ledger}` }
   for (const model of own.flatMap(one => one.models).map(one => withRecordedCount(one, ledger))) {
     const named = { suite: 'models', name: model.name, at: { file: relative(model.file), line: model.span.line } }
     const skipped = (why: string): Outcome => ({ ...named, status: 'skipped', title: `model ${model.name}: ${why}` })
@@ -77,7 +77,7 @@ export async function* outcomesOf(
   }
   for (const mutant of own.flatMap(one => one.mutants)) {
     const at = { file: relative(mutant.file), line: mutant.decl.span.line }
-    yield { suite: 'mutants', name: mutant.name, at, ...testMutant(mutant, sources) }
+    yield { suite: 'mutants', name: mutant.name, at, ...(await testMutant(mutant, program, sources)) }
   }
   const traces = path.relative('.', path.join(options.spec ?? specFolder(), '..', 'traces')) || '.'
   for (const { name, files } of runsIn(traces))
@@ -119,7 +119,22 @@ async function testBySimulation(model: TModel, program: TProgram): Promise<Teste
   )
 }
 
-function testMutant(mutant: TMutant, sources: readonly Source[]): Tested {
+/** A model that violates a property as it is cannot show that the property catches a mutant. No other test searches a base model. */
+async function violatedAnyway(model: TModel, wanted: readonly string[], program: TProgram): Promise<string[]> {
+  const known = model.expect.violated.map(one => one.property)
+  if (!model.isBase || isLibrary(model) || model.world.running) return known.filter(name => wanted.includes(name))
+  const { report } = await exploreModel(
+    model,
+    program,
+    await linkMachines(program),
+    { maxStates: statesFor(model) },
+    wanted,
+  )
+  clearProgress()
+  return report.findings.map(one => one.property).filter(name => wanted.includes(name))
+}
+
+async function testMutant(mutant: TMutant, program: TProgram, sources: readonly Source[]): Promise<Tested> {
   const title = `mutant ${mutant.name}`
   const errors = mutated(sources, mutant).diagnostics.filter(one => one.severity === 'error')
   if (errors.length > 0)
@@ -128,6 +143,10 @@ function testMutant(mutant: TMutant, sources: readonly Source[]): Tested {
       `${title}: its change does not apply`,
       ...errors.map(one => `${one.file}:${one.span.line}: ${one.message}`),
     )
+  for (const model of mutant.models) {
+    const anyway = await violatedAnyway(model, mutant.caught, program)
+    if (anyway.length > 0) return outcome(false, `${title}: ${model.name} violates ${anyway.join(', ')} without it too`)
+  }
   const missed = violatedBy(sources, mutant).filter(one => mutant.caught.some(name => !one.properties.includes(name)))
   return outcome(
     missed.length === 0,

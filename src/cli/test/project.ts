@@ -14,7 +14,7 @@ interface Options extends TestOptions, OutputOptions {
 
 /** `muster test`: a line for each model, scenario, mutant and recorded run. Exit 0 when all pass, else 1. */
 export function run(options: Options): Promise<number> {
-  return withFreshReports('muster test', options.report ?? [], () => testProject(options))
+  return withFreshReports('muster test', options.report ?? [], [], () => testProject(options))
 }
 
 async function testProject(options: Options): Promise<number> {

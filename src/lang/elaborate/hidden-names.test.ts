@@ -59,6 +59,7 @@ test('a variable that is renamed with its serialised name frees the built-in', (
 
 test.each<[string, Text]>([
   ['healed', { group: 'healed', model: 'always p: healed' }],
+  ['nodes', { top: 'const nodes: set<Node> = {}', model: 'always p: forall n in nodes: n.n > 0' }],
   ['self', { top: 'const self: Node = 2', worker: 'fn f(): Node = self' }],
   ['phase', { top: 'const phase: int = 2', worker: 'phases A, B  fn f(): bool = phase == phase' }],
   ['config', { top: 'type C = { pace: int }  const config: C = C(pace: 2)' }],

@@ -31,7 +31,7 @@ export function refuseHiddenMember(scope: Scope, machines: readonly string[], na
   refuseHiding(scope, name, `declared in ${owner}`, hint)
 }
 
-/** Checks `self` or `phase`. */
+/** Checks `self` or `phase` in a machine, or `nodes`, `alive` or `healed` in a model. */
 export function refuseHiddenConstant(scope: Scope, name: Ident): void {
   if (scope.module.consts.has(name.text)) refuseHiding(scope, name, 'a constant')
 }

@@ -44,6 +44,7 @@ export function nameExpr(scope: Scope, name: Ident): TExpr {
   }
   const constant = scope.module.consts.get(name.text)
   if (constant) {
+    if (scope.model && ['nodes', 'alive', 'healed'].includes(name.text)) refuseHiddenConstant(scope, name)
     scope.module.used.add(name.text)
     return { kind: 'const', module: constant.module, name: constant.name, type: constant.type, span }
   }
