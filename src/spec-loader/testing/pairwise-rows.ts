@@ -98,6 +98,16 @@ function chosenIn(row: Row): [string, unknown][] {
   return Object.entries(row).filter(([name, value]) => factors[name as keyof Row][0] !== value)
 }
 
+/** The property that the model of this number is known to violate. spec/README.md has the causes. */
+const knownViolations: Readonly<Record<number, string>> = {
+  5: 'fencedOnce',
+  17: 'fencedOnce',
+  19: 'fencedOnce',
+  22: 'fencedOnce',
+  33: 'comesToRest',
+  57: 'fencedOnce',
+}
+
 const modelsPerFile = 30
 
 /** The texts of the files in spec/cluster/models/pairwise/generated, before they are formatted. */
@@ -105,10 +115,12 @@ export function modelFiles(rows: readonly Row[]): string[] {
   const models = rows.map((row, at) => {
     const name = `features${at + 1}`
     const fields = chosenIn(row).map(([field, value]) => `${field}: ${JSON.stringify(value)}`)
+    const violated = knownViolations[at + 1]
     return `const ${name}: Features = Features(${fields.join(', ')})
 model Pairwise${at + 1} of Pairwise {
   nodes members { Controller { initial: clusterWith(${name}, false) }, DirectedHost { features: ${name} } }
   nodes room { Director { features: ${name} } }
+  ${violated ? `expect violated ${violated}` : ''}
 }
 `
   })

@@ -72,6 +72,7 @@ const features5: Features = Features(
 model Pairwise5 of Pairwise {
   nodes members { Controller { initial: clusterWith(features5, false) }, DirectedHost { features: features5 } }
   nodes room { Director { features: features5 } }
+  expect violated fencedOnce
 }
 
 const features6: Features = Features(
@@ -256,6 +257,7 @@ const features17: Features = Features(
 model Pairwise17 of Pairwise {
   nodes members { Controller { initial: clusterWith(features17, false) }, DirectedHost { features: features17 } }
   nodes room { Director { features: features17 } }
+  expect violated fencedOnce
 }
 
 const features18: Features = Features(
@@ -286,6 +288,7 @@ const features19: Features = Features(
 model Pairwise19 of Pairwise {
   nodes members { Controller { initial: clusterWith(features19, false) }, DirectedHost { features: features19 } }
   nodes room { Director { features: features19 } }
+  expect violated fencedOnce
 }
 
 const features20: Features = Features(
@@ -325,6 +328,7 @@ const features22: Features = Features(
 model Pairwise22 of Pairwise {
   nodes members { Controller { initial: clusterWith(features22, false) }, DirectedHost { features: features22 } }
   nodes room { Director { features: features22 } }
+  expect violated fencedOnce
 }
 
 const features23: Features = Features(

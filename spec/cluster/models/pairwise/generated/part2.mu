@@ -48,6 +48,7 @@ const features33: Features = Features(
 model Pairwise33 of Pairwise {
   nodes members { Controller { initial: clusterWith(features33, false) }, DirectedHost { features: features33 } }
   nodes room { Director { features: features33 } }
+  expect violated comesToRest
 }
 
 const features34: Features = Features(
@@ -329,6 +330,7 @@ const features57: Features = Features(
 model Pairwise57 of Pairwise {
   nodes members { Controller { initial: clusterWith(features57, false) }, DirectedHost { features: features57 } }
   nodes room { Director { features: features57 } }
+  expect violated fencedOnce
 }
 
 const features58: Features = Features(
