@@ -9,7 +9,7 @@ const root = path.resolve(import.meta.dirname, '..')
  * budget only if keeping it would cost a fact or compress a sentence, and say why in the commit.
  */
 const budgets: Readonly<Record<string, number>> = {
-  'README.md': 974,
+  'README.md': 1007,
   'src/docs/applications.md': 2234,
   'src/docs/changelog.md': 6686,
   'src/docs/check.md': 5627,

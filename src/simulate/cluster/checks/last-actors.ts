@@ -7,7 +7,7 @@ import { hadFault, type Machine, type Site, type World } from '../world.ts'
 import { diskAftermath, membersOf } from './availability.ts'
 import { type OwedChanges, votesOf } from './owed-changes.ts'
 
-/** The reason why nobody else can have acted. Without one, `haveOthersActed` says whether the wait has protected anything. */
+/** The reason why no other node can have acted. Without one, `haveOthersActed` says whether the wait has protected anything. */
 export interface Standing {
   readonly reason?: string
   readonly haveOthersActed?: boolean
