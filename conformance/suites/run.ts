@@ -198,7 +198,7 @@ const byNameOnly = [
 const beforeRelease = [
   ...['tickets-live', 'knet-live', 'findings', 'quorum-live', 'quorum-options', 'failovers-live', 'timelines'],
   ...['satellites', 'satellite-resources', 'agents', 'corosync-ipc', 'listeners', 'planted'],
-  ...['project', 'mpi', 'simulation-gate', 'verdicts', 'policy-random'],
+  ...['project', 'mpi', 'viewer', 'survival', 'simulation-gate', 'verdicts', 'policy-random'],
 ]
 
 export interface Options {

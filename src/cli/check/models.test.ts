@@ -68,45 +68,13 @@ describe('the shipped models', () => {
 })
 
 const all = [...program.modules.values()].flatMap(module => module.mutants)
-/** Each of these is caught within two seconds; `.ci/run` tries a larger sample, and `.ci/nightly` all. */
-const quick = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
-/** These take from several seconds to over a minute each, and are tried nightly. */
-const slow = [
-  'KeepsLists',
-  'NotifiesForEver',
-  ...all.filter(one => one.models.some(({ world }) => world.oneOrder)).map(one => one.name),
-  'NotesBeforeItLooks',
-  'MessageStopsResend',
-  'DropsWhatOthersKnow',
-  'ForgetsWhatCompanionsKnow',
-  'MigrationTargetStoppedEarly',
-  'DropsThePromise',
-  'SettlesAgain',
-  'TakesNoListForEmpty',
-  'AddsWhoeverJoins',
-  'GoesByOwnFile',
-  'SkipsPurge',
-]
-const machines = new Set(all.map(one => one.machine.name))
-/** Every third mutant of each machine, or every sixth in spec/cluster, whose mutants take several times as long. */
-const sample = [...machines].flatMap(machine =>
-  all
-    .filter(one => one.machine.name === machine && !slow.includes(one.name))
-    .filter(({ file }, i) => i % (file.startsWith('spec/cluster/') ? 6 : 3) === 0),
-)
-/** They show that the searches notice a blind gate, and a split brain behind a device that only isolates. */
-const always = all.filter(({ name }) => ['GateWithoutRoles', 'TrustsEarlierFencing'].includes(name))
-const mutants = nightly
-  ? all
-  : thorough
-    ? [...new Set([...sample, ...always])]
-    : all.filter(({ name }) => quick.includes(name))
+/** Each is caught within seconds. The last two show that searches notice a blind gate, and a split brain behind an isolating device. */
+const quick = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles', 'GateWithoutRoles', 'TrustsEarlierFencing']
+const mutants = nightly ? all : all.filter(({ name }) => quick.includes(name))
 
 describe('the named mutants', () => {
   test('include at least as many as the quick selection', () =>
     expect(mutants.length).toBeGreaterThanOrEqual(quick.length))
-  test('are sampled from every machine that has any', () =>
-    expect(new Set(sample.map(one => one.machine.name))).toEqual(machines))
   test('all change text that their machine still has', () => {
     const stale = all.filter(one => isStale(sources, one))
     expect(stale.map(one => one.name)).toEqual([])
