@@ -9,7 +9,6 @@
 /// They omit one thing: every member installs every ring that it is in, whereas in Totem the next change may interrupt that.
 
 use totem/types: Ring
-use votequorum/messages: TieBreaker
 use cluster/properties: PoweredOff, PoweredOn, Contested, Isolated, Reconnected
 use cluster/disruptions: ContactLost
 use cluster/messages: ControllerMessage

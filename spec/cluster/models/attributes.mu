@@ -14,7 +14,7 @@ use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
 use cluster/models/world: FragileDisk
-use cluster/models/abstract-ring: Rooms, DaemonExited, Kill, LoseToken, Part, Mend, Ordered
+use cluster/models/abstract-ring: Gone, Rooms, DaemonExited, Kill, LoseToken, Part, Mend, Ordered
 use cluster/models/editor: PromptDisk
 use cluster/models/agents: Trials
 use cluster/models/records: Records
@@ -127,7 +127,7 @@ model ScoreDuringReform of AttributeRules {
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
-model ScoreFenced of ControllerRules {
+model ScoreFenced {
   nodes weak: 1 of Attributed {
     RoomPort { room: 3, quorum: 2 },
     Controller { initial: frozen(unscored(promotable(sized(2), false))), comparesPlans: false },
@@ -141,6 +141,8 @@ model ScoreFenced of ControllerRules {
   }
   nodes room: 1 of Rooms
   world {
+    links stream, notice Gone
+    timers early <= 0
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }

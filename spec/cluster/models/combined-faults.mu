@@ -12,9 +12,9 @@ use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, w
 use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, JoinRing, Part, Tear, Straddle, LoseToken, BootAlone, Mend,
   Unplug, Kill, KillAll
-use cluster/models/agents: Fail, web, primary, Trials
+use cluster/models/agents: Fail, web, primary
 use cluster/models/rules: ControllerRules
-use cluster/models/room-port: twoSupplies, outdatedList, RoomPort
+use cluster/models/room-port: twoSupplies, outdatedList
 
 base model ClusterGuarantees of ControllerRules {
   nodes members: 3 of Controlled {

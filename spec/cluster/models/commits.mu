@@ -5,7 +5,6 @@ use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Mend, Part, Tear
 use cluster/models/cibs: bare
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, LoseDisk, OperatorRequest
-use cluster/models/room-port: RoomPort
 
 /// A change reaches only the node that submitted it. That node returns after the others have formed a ring.
 model AbandonedChange of ClusterGuarantees {

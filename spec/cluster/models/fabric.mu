@@ -7,7 +7,7 @@ use cluster/models/cibs: requiringUnfencing, sized
 use cluster/models/rules: ControllerRules, heldOn
 use cluster/models/world: Command, Controlled, OperatorRequest
 use cluster/messages: Cluster
-use cluster/models/room-port: storageSwitch, RoomPort
+use cluster/models/room-port: storageSwitch
 
 /// An instance is outdated if another has started while its machine was isolated. It must not get its storage back.
 monitor NoOutdatedInstance {

@@ -5,8 +5,7 @@ use cluster/models/cibs: promotionTicketed, sized, ticketed, unpromoted, withStu
 use cluster/models/world: Controlled, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, Gone, Unplug, Kill
 use cluster/models/combined-faults: ClusterGuarantees
-use cluster/models/agents: Fail, Trials
-use cluster/models/room-port: RoomPort
+use cluster/models/agents: Fail
 
 /// A lease that is not renewed expires, even if the node that requested it is lost.
 model PairLease of ClusterGuarantees {

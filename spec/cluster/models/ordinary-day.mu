@@ -23,7 +23,7 @@ use cluster/models/editor: Editor, PromptDisk
 use cluster/models/agents: Die, Fail, Recover, Trials
 use cluster/models/records: Records
 use cluster/inheritance: Inheritance
-use cluster/models/rules: ControllerRules, suspects, isAdmitting, heldOn
+use cluster/models/rules: suspects, isAdmitting, heldOn
 use cluster/models/room-port: RoomPort
 
 /// A promotable clone, and an address that starts after its promotion.
@@ -320,7 +320,7 @@ fn singlePrimary(): Cluster {
 
 /// The start has failed on that node, and the operator cleans up there. Its score counts only after the probe, so the
 /// healthy primary stays until the next event, as the dry run says.
-model DryRunOfCleanup of ControllerRules {
+model DryRunOfCleanup {
   nodes favoured: 1 of Previewing {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: singlePrimary(), comparesPlans: false },
@@ -335,6 +335,7 @@ model DryRunOfCleanup of ControllerRules {
   nodes room: 1 of Rooms
   world {
     links stream
+    timers early <= 0
     operator Preview(wish in { CleanupHere }) at { 1 } <= 1
   }
   monitors ActiveOnce, DryRunHolds, SoundPlans

@@ -6,7 +6,6 @@ use cluster/models/abstract-ring: DaemonExited, Carry, Mend, Tear, Ordered
 use cluster/models/world: Command, OperatorRequest
 use cluster/models/remote: RemoteRules
 use cluster/models/remote-world: OnSatellite, Isolate, Reconnect
-use cluster/models/room-port: RoomPort
 
 monitor DeviceSuccess {
   state {

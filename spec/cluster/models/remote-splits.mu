@@ -4,7 +4,6 @@ use cluster/properties: SoundPlans, ActiveOnce
 use cluster/models/abstract-ring: DaemonExited, Part
 use cluster/models/remote: RemoteRules
 use cluster/models/remote-world: OnSatellite, withSatellite
-use cluster/models/room-port: RoomPort
 
 /// Both halves have quorum, and reach the satellite. The device may take longer than the grace period, and either half may win.
 /// A parent serves the satellite only after it has fenced the other half.

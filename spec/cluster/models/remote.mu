@@ -8,7 +8,6 @@ use cluster/models/world: Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, LoseToken, Part, Kill
 use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
   withSatellite, OutpostRules
-use cluster/models/room-port: RoomPort
 
 base model RemoteRules of OutpostRules {
   nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }

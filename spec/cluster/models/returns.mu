@@ -6,7 +6,6 @@ use cluster/models/abstract-ring: DaemonExited, Part, Rooms
 use cluster/models/cibs: sized
 use cluster/models/world: Controlled
 use cluster/models/rules: ControllerRules
-use cluster/models/room-port: RoomPort
 
 /// A machine that has been fenced, and has not booted since, is not fenced again.
 monitor FencedOnce {

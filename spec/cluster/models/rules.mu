@@ -10,7 +10,6 @@ use cluster/models/abstract-ring: Gone, Ordered, Room, Rooms
 use cluster/models/agents: Trials, probe
 use cluster/models/cibs: sized
 use cluster/models/world: Controlled
-use cluster/models/room-port: RoomPort
 
 /// Whether a member's gate may admit an action, on the ring that the member is really in. The members that are `behind` have yet to
 /// receive messages on which another may already have acted. One that is isolated or awaits its own unfencing may have been

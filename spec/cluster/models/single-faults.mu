@@ -8,7 +8,6 @@ use cluster/models/world: Controlled, ExecutorRules, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, Part, Mend
 use cluster/models/agents: Die, Fail, Break
 use cluster/models/rules: ControllerRules
-use cluster/models/room-port: RoomPort
 
 /// Three nodes, a resource that may run on each, and fencing.
 base model ClusterRules of ControllerRules {

@@ -6,10 +6,9 @@ use cluster/models/contracts/agents: EndCall, TakeEffect, endings
 use cluster/models/contracts/controller: Deployed
 use cluster/models/contracts/disk: AnswerDisk
 use cluster/models/world: Command, OperatorRequest
-use cluster/models/agents: Fail, Trials
+use cluster/models/agents: Fail
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
 use cluster/models/combined-faults: ClusterGuarantees
-use cluster/models/room-port: RoomPort
 
 /// For steered walks: the deployed controller with all the freedom of its neighbours, and any number of faults at any node. `Console` has
 /// names for four commands.

@@ -2,16 +2,13 @@
 
 use policy/state: unknown
 use cluster/properties: SoundPlans
-use cluster/controller: Controller
 use cluster/messages: Cluster
-use cluster/replication: Replicator
 use policy/cib: Ticket
 use cluster/models/cibs: sized, ticketed
 use cluster/models/world: Command, OperatorRequest, Controlled
 use cluster/models/abstract-ring: Rooms, DaemonExited, Kill
 use cluster/models/contracts/agents: TakeEffect
 use cluster/models/rules: ControllerRules
-use cluster/models/room-port: RoomPort
 
 fn withReplica(given: Cluster): Cluster = withOpposite(given, "replica")
 fn withOpposite(given: Cluster, name: text): Cluster {

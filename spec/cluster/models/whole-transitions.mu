@@ -8,7 +8,6 @@ use cluster/steps: stepsIn
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/world: DirectedNode, DirectedRoom, Disturbed
 use cluster/models/pairwise/properties: DirectedRules
-use cluster/models/room-port: RoomPort
 
 monitor WholeTransitions {
   state {

@@ -4,7 +4,6 @@
 use policy/ocf: taskStart
 use votequorum/messages: QuorumChanged
 use cluster/properties: ChangesOwed
-use cluster/disruptions: TrueRole
 use cluster/cleanup: CleanupRequest
 use cluster/controller: Controller
 use cluster/messages: Cluster, RunAgent, SubmitRequest, RequestAnswered

@@ -15,7 +15,6 @@ use cluster/models/scripted: ScriptedController, ScriptedRemoteNodes, firstRing,
 use cluster/models/settling: startOrder
 use cluster/scenarios/controller-rules: tasks
 use cluster/scenarios/remote-executor: watching
-use cluster/models/agents: Trials
 
 /// Node 2 is a satellite, from which `web` is banned. The group of `db` may run there. `link` chooses a constraint between the two.
 fn linked(link: int): Cluster {

@@ -16,7 +16,7 @@ use cluster/models/abstract-ring: DaemonExited, Gone, Ordered
 use cluster/models/pairwise/features: Features, clusterWith, ticketRole
 use cluster/models/pairwise/world: AgentBegan, AgentFailed, DirectedNode, DirectedRoom, Director, Disturbed
 use cluster/models/rules: ControllerRules, suspects, isAdmitting
-use cluster/models/room-port: working, RoomPort
+use cluster/models/room-port: working
 
 monitor Restraint {
   state {
